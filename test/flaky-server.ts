@@ -4,12 +4,12 @@ import type { AddressInfo } from 'node:net'
 import { afterEach } from '@jest/globals'
 
 /** A status, a status with its Retry-After, a reset before the response, or a response that breaks off. */
-export type Fault = number | readonly [status: number, retryAfter: string] | 'reset' | 'partial'
+export type ServerFailure = number | readonly [status: number, retryAfter: string] | 'reset' | 'partial'
 
 /** One fault of each kind that a retry overcomes. */
-export const OUTAGE: readonly Fault[] = [503, 429, 'reset', 'partial']
+export const OUTAGE: readonly ServerFailure[] = [503, 429, 'reset', 'partial']
 
-export const always = (fault: Fault): Fault[] => Array(100).fill(fault)
+export const always = (fault: ServerFailure): ServerFailure[] => Array(100).fill(fault)
 
 const servers: Server[] = []
 afterEach(() => {
@@ -18,7 +18,7 @@ afterEach(() => {
 
 /** A server on loopback that answers its first requests with `faults`, and the others with `listener`. It ends with the test. */
 export async function flakyServer(
-  faults: readonly Fault[],
+  faults: readonly ServerFailure[],
   listener: RequestListener = (_, response) => response.end(),
 ) {
   const requests: string[] = []

@@ -1,4 +1,4 @@
-import type { Scene } from '../../src/decisions/workloads/problem.ts'
+import type { DiagnosisInput } from '../../src/decisions/workloads/problem.ts'
 
 interface Item {
   kind?: string
@@ -14,7 +14,7 @@ interface Item {
  * objects of a case have the name of its namespace in theirs.
  * @param since the start of the case, in seconds since the epoch
  */
-export function isolate(scene: Scene, own: string, since: number): Scene {
+export function isolate(scene: DiagnosisInput, own: string, since: number): DiagnosisInput {
   const isKept = (name: string) => name.includes(own) || name === 'kube-system' || name === 'default'
   const belongs = ({ kind, namespace, name = '', goneAt, lastAt, createdAt = Infinity }: Item) => {
     if (namespace === 'default' && (goneAt ?? lastAt ?? since) < since) return false

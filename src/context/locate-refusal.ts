@@ -1,13 +1,13 @@
 import { findSuspects } from '../decisions/failures/suspects.ts'
-import { isDocument, listUserSettings, type Source } from '../decisions/failures/user-settings.ts'
+import { isDocument, listUserSettings, type SettingSource } from '../decisions/failures/user-settings.ts'
 import { isObject, yamlObject } from '../decisions/values/yaml-object.ts'
 import type { Env } from '../platform/github/job-store.ts'
-import { type Fault, type Place, UserError } from '../runtime/errors.ts'
+import { type InputError, type Place, UserError } from '../runtime/errors.ts'
 import { isText, textOrFile } from '../runtime/read-text-file.ts'
 import { fileInCheckout, openSettings } from './settings-source.ts'
 import { originalConfig } from './user-settings.ts'
 
-type Path = readonly (string | number)[]
+type RefusalPath = readonly (string | number)[]
 
 /**
  * The same error, with the line of each setting of `config` that it refuses: in its message, and to annotate.
@@ -31,12 +31,12 @@ export function locateRefusal(error: unknown, typed: Readonly<Record<string, str
 }
 
 /** An error about a single setting, such as an instance type that AWS lacks, begins with its name. */
-function faultsOf({ faults, message }: UserError): readonly Fault[] {
+function faultsOf({ faults, message }: UserError): readonly InputError[] {
   const [, input, rest = ''] = /^([a-z\d-]+): (.*)/.exec(message) ?? []
   return faults.length || !input ? faults : [{ input, message: rest }]
 }
 
-type Locate = (fault: Fault) => { place: Place | undefined; suffix: string } | undefined
+type Locate = (fault: InputError) => { place: Place | undefined; suffix: string } | undefined
 
 function locatorOf(
   config: string,
@@ -65,10 +65,10 @@ function locatorOf(
 
 /** Where in `config` a fault is. A rule across settings may blame one that was left at its default, and then names the other. */
 function pathOf(
-  { input, message, inConfig }: Fault,
+  { input, message, inConfig }: InputError,
   keys: readonly string[],
   isTyped: (name: string) => boolean,
-): Path | undefined {
+): RefusalPath | undefined {
   if (inConfig) return inConfig
   const [name = ''] = input.split('.')
   if (isTyped(name)) return undefined
@@ -77,7 +77,7 @@ function pathOf(
 }
 
 /** The line within another program's document, which may be a file of its own. Faults of these quote their key. */
-function placeInside(config: Source, [key = '']: Path, message: string) {
+function placeInside(config: SettingSource, [key = '']: RefusalPath, message: string) {
   const name = String(key)
   if (!isDocument(name)) return undefined
   const [inner] = config.open([name], Object(config.value)[name])

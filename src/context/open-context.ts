@@ -48,11 +48,11 @@ export const openAccount = (region: string | undefined, { log, clock, signal, en
   signal,
 })
 
-type Given = ClusterRef &
+type ContextSettings = ClusterRef &
   Partial<Pick<ClusterSpec, 'awsRegion' | 'artifactUrl' | 'channelUrl' | 'addressUrl' | 'timeout'>>
 
 /** The context of a spec, with clients for AWS and the nodes. */
-export function openContext<Spec extends Given>(spec: Spec, kit: ContextKit): Context<Spec> {
+export function openContext<Spec extends ContextSettings>(spec: Spec, kit: ContextKit): Context<Spec> {
   const { log, clock, signal, env } = kit
   maskPasswords([spec.artifactUrl, spec.channelUrl, spec.addressUrl], log)
   const aws = awsClients(regionOf(spec.awsRegion, env), { clock, signal })

@@ -47,10 +47,10 @@ export async function runPhase<Own extends Pick<Context, 'log' | 'clock' | 'sign
   }
 }
 
-type Work = () => Promise<unknown>
+type PhaseFunction = () => Promise<unknown>
 
 /** A step of a run. As in a workflow, it is skipped after a failure unless it says otherwise. */
-export type Step = Work | { readonly if: 'always' | 'failure'; readonly run: Work }
+export type Step = PhaseFunction | { readonly if: 'always' | 'failure'; readonly run: PhaseFunction }
 
 /**
  * Runs steps one after another.

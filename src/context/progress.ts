@@ -7,26 +7,26 @@ import { creatingStep, step } from '../runtime/next-step.ts'
 import type { ClusterRef, Context } from './context.ts'
 
 /** How far a cluster has come. `replaced`: it had started and was lost, and the restore that takes its place is not finished. */
-export type Progress = 'new' | 'started' | 'replaced'
+export type StartProgress = 'new' | 'started' | 'replaced'
 
 // Stored in place of the kubeconfig, because the role that deploys may overwrite a parameter but not delete it.
 const LOST = 'lost'
 
-type Reach = { readonly aws: Pick<Context['aws'], 'ssm'>; readonly spec: ClusterRef }
+type ProgressContext = { readonly aws: Pick<Context['aws'], 'ssm'>; readonly spec: ClusterRef }
 
 /** The stored kubeconfig; undefined while the cluster has none. Mask its key at once. */
-export async function readKubeconfig({ aws, spec }: Reach): Promise<string | undefined> {
+export async function readKubeconfig({ aws, spec }: ProgressContext): Promise<string | undefined> {
   const text = await readSecret(aws.ssm, names.kubeconfig(spec.clusterName))
   return text === LOST ? undefined : text
 }
 
 /** The first server stores the kubeconfig as the last step of its start. */
-export async function readProgress({ aws, spec }: Reach): Promise<Progress> {
+export async function readProgress({ aws, spec }: ProgressContext): Promise<StartProgress> {
   const text = await readSecret(aws.ssm, names.kubeconfig(spec.clusterName))
   return text === undefined ? 'new' : text === LOST ? 'replaced' : 'started'
 }
 
-export const hasStarted = async (context: Reach): Promise<boolean> =>
+export const hasStarted = async (context: ProgressContext): Promise<boolean> =>
   (await readProgress(context)) === 'started'
 
 /** Invalidates the kubeconfig of a cluster that has lost all servers. */
@@ -50,7 +50,7 @@ export const lostCluster = ({
  * @throws UserError if the parameter holds something else
  */
 export async function readApiAddress(
-  reach: Reach,
+  reach: ProgressContext,
   log: Pick<Log, 'secret'>,
 ): Promise<ApiAddress | undefined> {
   const text = await readKubeconfig(reach)

@@ -8,7 +8,7 @@ import {
   parseStored,
   withoutSettings,
 } from '../decisions/settings/kept-settings.ts'
-import { type Fault, settingsError } from '../decisions/settings/settings.ts'
+import { type InputError, settingsError } from '../decisions/settings/settings.ts'
 import type { ClusterSpec } from '../decisions/settings/spec.ts'
 import { type Applied, findLostPolicies } from '../decisions/state/applied.ts'
 import { type ClusterView, hasEverRun } from '../decisions/state/cluster-view.ts'
@@ -29,7 +29,7 @@ import { step } from '../runtime/next-step.ts'
 import type { Context } from './context.ts'
 import { hadSettings, readSettingsBack } from './lost-settings.ts'
 import { ownerTags, readExpiry } from './ownership.ts'
-import { type Progress, readProgress } from './progress.ts'
+import { readProgress, type StartProgress } from './progress.ts'
 import type { Requested } from './read-spec.ts'
 import { askServers, withRunningVersions } from './running-versions.ts'
 import { withSetupDefaults } from './setup-defaults.ts'
@@ -48,7 +48,7 @@ export interface SettingChanges extends Omit<Desired, 'spec' | 'faults'> {
   readonly cilium: readonly string[]
   /** The stored settings; undefined for a new cluster, and for one of release 20440be9 or earlier. */
   readonly stored: string | undefined
-  readonly progress: Progress
+  readonly progress: StartProgress
   /** Whether a cluster that looks new may have run, as a server that would know doesn't answer. */
   readonly mayHaveRun: boolean
   /** What the servers that answer acted on at the start of the run. Empty for a new cluster. */
@@ -185,7 +185,7 @@ async function readStored(context: Context, chosen: KnownSettings) {
 /** A cluster without a stored kubeconfig may not be new: somebody may have deleted that. */
 async function findProgress(
   context: Context,
-  recorded: Progress,
+  recorded: StartProgress,
   { view, nodes }: { view: ClusterView; nodes: ClusterNodes },
 ): Promise<Pick<SettingChanges, 'progress' | 'mayHaveRun'>> {
   if (recorded !== 'new') return { progress: recorded, mayHaveRun: false }
@@ -199,7 +199,7 @@ async function findProgress(
 }
 
 /** If the earlier values are not known, neither is a change. */
-function fixedInCilium(stored: KnownSettings, { ciliumValues }: ClusterSpec): Fault[] {
+function fixedInCilium(stored: KnownSettings, { ciliumValues }: ClusterSpec): InputError[] {
   const before = stored['cilium-values']
   const messages = isObject(before) ? fixedValueFaults(before, ciliumValues) : []
   return messages.map((message) => ({ input: 'cilium-values', message }))

@@ -1,12 +1,12 @@
 import { statSync } from 'node:fs'
 import { isAbsolute, join, relative, resolve } from 'node:path'
-import type { Source, UserSetting } from '../decisions/failures/user-settings.ts'
+import type { SettingSource, UserSetting } from '../decisions/failures/user-settings.ts'
 import { readYaml, type YamlPath } from '../decisions/values/read-yaml.ts'
 import { attempt } from '../runtime/attempt.ts'
 import { isText } from '../runtime/read-text-file.ts'
 import { textFiles } from '../runtime/text-files.ts'
 
-type Place = UserSetting['place']
+type SettingPlace = UserSetting['place']
 
 /** A path relative to the checkout; undefined if it is outside. */
 export function fileInCheckout(path: string, workspace: string | undefined): string | undefined {
@@ -19,13 +19,13 @@ export function fileInCheckout(path: string, workspace: string | undefined): str
  * @param given YAML, the path of a file or a directory, or values that are parsed already
  * @param workspace the checkout, to which GitHub's annotations are relative. Files outside of it have no places
  */
-export function openSettings(given: unknown, workspace: string | undefined): Source[] {
+export function openSettings(given: unknown, workspace: string | undefined): SettingSource[] {
   function fromValue(
     value: unknown,
-    placeOf: Source['placeOf'],
+    placeOf: SettingSource['placeOf'],
     isBlock: (path: YamlPath) => boolean,
-  ): Source {
-    const open: Source['open'] = (path, inner) => {
+  ): SettingSource {
+    const open: SettingSource['open'] = (path, inner) => {
       if (typeof inner !== 'string')
         return [
           fromValue(
@@ -42,7 +42,7 @@ export function openSettings(given: unknown, workspace: string | undefined): Sou
     return { value, placeOf, open }
   }
 
-  function fromText(text: string, placeAt: (line: number) => Place): Source[] {
+  function fromText(text: string, placeAt: (line: number) => SettingPlace): SettingSource[] {
     const read = readYaml(text)
     if ('fault' in read) return []
     const lines = text.split('\n')
@@ -53,7 +53,7 @@ export function openSettings(given: unknown, workspace: string | undefined): Sou
     })
   }
 
-  function fromFiles(path: string): Source[] {
+  function fromFiles(path: string): SettingSource[] {
     const read = attempt(() => textFiles(path, { name: '', ending: /\.(ya?ml|json)$/ }))
     if (!read || 'fault' in read) return []
     const isDirectory = attempt(() => statSync(path).isDirectory())

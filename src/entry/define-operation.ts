@@ -2,7 +2,7 @@ import type * as z from 'zod'
 import type { Operation, Plan } from '../operations/frame/operation.ts'
 import type { ActionDefinition, EndedStep, Kit } from '../runtime/define-action.ts'
 import type { Parsed } from '../runtime/inputs.ts'
-import type { Call, Command } from './cli/commands.ts'
+import type { Command, CommandCall } from './cli/commands.ts'
 
 // A definition imports its code only when it runs. That code, with the AWS clients, is two thirds of the program, so invalid inputs are
 // reported sooner.
@@ -14,7 +14,7 @@ export interface CommandDefinition extends Pick<Command, Mandatory>, Partial<Omi
   /** Inputs of the action that are not options. */
   readonly omit?: readonly string[]
   /** What it prints after Ctrl-C, and after a second one, which skips the cleanup. */
-  onCancel?(cluster: string, call: Call): readonly [first: string, second?: string]
+  onCancel?(cluster: string, call: CommandCall): readonly [first: string, second?: string]
   /** Whether advice to run it is only of use while the machines exist, which `local` deletes at its end. */
   readonly needsKeptCluster?: true
 }

@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import type { Fault } from '../decisions/settings/settings.ts'
+import type { InputError } from '../decisions/settings/settings.ts'
 import { setupFaults } from '../decisions/settings/setup-faults.ts'
 import { validateSettings } from '../decisions/settings/spec.ts'
 import { defaultCounts } from '../decisions/settings/topology.ts'
@@ -47,7 +47,7 @@ function countsIn(shape: z.ZodRawShape, { topology }: Record<string, unknown>): 
 function findFaults(
   given: Record<string, unknown>,
   options: Parameters<typeof validateSettings>[2],
-): Fault[] {
+): InputError[] {
   const { config } = given
   const read = typeof config === 'string' ? textOrFile(config) : { text: undefined }
   if ('fault' in read) return [{ input: 'config', message: read.fault }]

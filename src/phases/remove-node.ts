@@ -14,7 +14,7 @@ import { deleteNodesByName } from './nodes/nodes-by-name.ts'
 import { ensureLivingServers } from './nodes/redirect-nodes.ts'
 import { type RemovalTerms, vacateNode } from './nodes/vacate-node.ts'
 
-interface Removal extends RemovalTerms {
+interface NodeRemoval extends RemovalTerms {
   /** The servers that stay, all healthy. The first one runs the scripts. */
   readonly staying: readonly ClusterNode[]
   /** Whether its pods can end in order. */
@@ -26,7 +26,7 @@ interface Removal extends RemovalTerms {
  * another run finishes it after an interruption.
  * @throws UserError at the first step that fails. What follows has not happened then
  */
-export async function removeNode(context: Context, node: ClusterNode, removal: Removal): Promise<void> {
+export async function removeNode(context: Context, node: ClusterNode, removal: NodeRemoval): Promise<void> {
   const { runner, log } = context
   const { staying, isUp } = removal
   const [seed] = staying
@@ -52,7 +52,11 @@ export async function removeNode(context: Context, node: ClusterNode, removal: R
     )
 }
 
-async function leaveBalancer(context: Context, node: ClusterNode, { staying, isUp }: Removal): Promise<void> {
+async function leaveBalancer(
+  context: Context,
+  node: ClusterNode,
+  { staying, isUp }: NodeRemoval,
+): Promise<void> {
   const balancer = await context.balancer()
   const isServer = node.role === 'server'
   if (!balancer || !(isServer || balancer.release)) return

@@ -12,7 +12,7 @@ interface State {
 }
 
 /** Work that a run has begun and not finished. Each mark lives with the thing that it describes. */
-interface Mark {
+interface UnfinishedMark {
   /** What is unfinished; falsy if nothing is. */
   find(state: State): string | false | undefined
   /** The operation that a message recommends. */
@@ -65,7 +65,7 @@ const MARKS = {
       `not all nodes have the new ${changes.pending.join(', ')}`,
     finishWith: 'upgrade',
   },
-} satisfies Record<string, Mark>
+} satisfies Record<string, UnfinishedMark>
 
 /** How an operation treats each kind of unfinished work. It refuses to run beside any that it doesn't list. */
 export interface Tolerance {

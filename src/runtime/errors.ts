@@ -8,7 +8,7 @@ export interface Place {
 }
 
 /** What is wrong with one input or setting. */
-export interface Fault {
+export interface InputError {
   /** Name of the input, or empty. */
   readonly input: string
   readonly message: string
@@ -28,7 +28,7 @@ export class UserError extends Error {
   /** The lines of those settings, the likeliest first. */
   readonly places: readonly Place[]
   /** The invalid settings that the message lists, a line for each. */
-  readonly faults: readonly Fault[]
+  readonly faults: readonly InputError[]
 
   constructor(
     message: string,
@@ -38,7 +38,7 @@ export class UserError extends Error {
       brief?: string | undefined
       concerns?: readonly string[] | undefined
       places?: readonly Place[]
-      faults?: readonly Fault[]
+      faults?: readonly InputError[]
       cause?: unknown
     } = {},
   ) {

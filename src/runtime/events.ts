@@ -62,10 +62,10 @@ export const nodesAre = (state: NodeState, nodes: readonly { readonly name: stri
   nodes: nodes.map(({ name }) => name),
 })
 
-type Progress = Extract<RunEvent, { type: 'progress' }>
+type ProgressEvent = Extract<RunEvent, { type: 'progress' }>
 
 /** `node 2 of 5`, `nodes 4 to 5 of 5`. */
-export const formatProgress = ({ first, last, total }: Progress): string =>
+export const formatProgress = ({ first, last, total }: ProgressEvent): string =>
   `${first === last ? `node ${first}` : `nodes ${first} to ${last}`} of ${total}`
 
 /** The message and event for the nodes that are next: `log.info(...progressOf(names, done, total))`. */

@@ -1,11 +1,11 @@
 import { messageOf, UserError } from './errors.ts'
 
-interface Fault {
+interface TlsHint {
   readonly what: (host: string) => string
   readonly hint: string
 }
 
-const certificate = (is: string, hint: string): Fault => ({
+const certificate = (is: string, hint: string): TlsHint => ({
   what: (host) => `the certificate of ${host} ${is}`,
   hint,
 })
@@ -17,7 +17,7 @@ const UNKNOWN_AUTHORITY = certificate(
 const CHECK_CLOCK = 'Check the clock of this machine. If it is right,'
 
 // Error codes of Node.js (documentation of tls, "X509 certificate error codes").
-const FAULTS: Readonly<Record<string, Fault>> = {
+const FAULTS: Readonly<Record<string, TlsHint>> = {
   UNABLE_TO_GET_ISSUER_CERT: UNKNOWN_AUTHORITY,
   UNABLE_TO_GET_ISSUER_CERT_LOCALLY: UNKNOWN_AUTHORITY,
   UNABLE_TO_VERIFY_LEAF_SIGNATURE: UNKNOWN_AUTHORITY,

@@ -1,6 +1,6 @@
 import * as z from 'zod'
 import { normalText } from './decode-text.ts'
-import { type Fault, UserError } from './errors.ts'
+import { type InputError, UserError } from './errors.ts'
 import { inputNoun } from './next-step.ts'
 import { isOrAre, pluralize } from './pluralize.ts'
 
@@ -17,7 +17,7 @@ export type Parsed<Inputs = object> = Inputs & { readonly given: Given }
 export type InputRules = (
   values: Given,
   names: { readonly typed: readonly string[]; readonly invalid: readonly string[] },
-) => readonly Fault[]
+) => readonly InputError[]
 
 /** The rules that `parseInputs` applies with a schema. A refinement of the schema itself can't tell a default from a typed value. */
 export const inputRules = z.registry<{ rules: InputRules }, z.ZodObject>()
@@ -41,18 +41,20 @@ function withRules<Inputs extends z.ZodObject>(inputs: Inputs, typed: readonly s
 /** The environment variable by which the runner passes an input: upper case, dashes kept. */
 const variableOf = (input: string) => `INPUT_${input.replaceAll(' ', '_').toUpperCase()}`
 
-type Env = Readonly<Record<string, string | undefined>>
+type InputEnv = Readonly<Record<string, string | undefined>>
 
 /** One input as the runner passes it, also if the action doesn't declare it. */
-export const inputValue = (name: string, env: Env): string => env[variableOf(name)] ?? ''
+export const inputValue = (name: string, env: InputEnv): string => env[variableOf(name)] ?? ''
 
 /** The inputs as the runner passes them. An empty string means "not set", as GitHub passes both in the same way. */
-export const inputValues = (inputs: z.ZodObject, env: Env): Record<string, string> =>
+export const inputValues = (inputs: z.ZodObject, env: InputEnv): Record<string, string> =>
   Object.fromEntries(Object.keys(inputs.shape).map((name) => [name, inputValue(name, env)]))
 
 /** Reads and validates the inputs that the runner passes. */
-export const readInputs = <Inputs extends z.ZodObject>(inputs: Inputs, env: Env): Parsed<z.output<Inputs>> =>
-  parseInputs(inputs, inputValues(inputs, env))
+export const readInputs = <Inputs extends z.ZodObject>(
+  inputs: Inputs,
+  env: InputEnv,
+): Parsed<z.output<Inputs>> => parseInputs(inputs, inputValues(inputs, env))
 
 /** Validates every input at once. @throws UserError with all errors, a line for each with the name of its input */
 export function parseInputs<Inputs extends z.ZodObject>(
@@ -83,14 +85,14 @@ export function parseInputs<Inputs extends z.ZodObject>(
 const messageOf = (issue: z.core.$ZodIssue) =>
   issue.code === 'invalid_type' && issue.input === undefined ? 'is required' : issue.message
 
-const faultOf = (issue: z.core.$ZodIssue): Fault => ({
+const faultOf = (issue: z.core.$ZodIssue): InputError => ({
   input: issue.path.join('.'),
   message: messageOf(issue),
   inConfig: issue.code === 'custom' ? issue.params?.['inConfig'] : undefined,
 })
 
 /** A line for each error: `servers: 4 servers tolerate no more than 3 … choose 3 or 5`. */
-function describeFaults(faults: readonly Fault[]): string {
+function describeFaults(faults: readonly InputError[]): string {
   const lines = faults.map(({ input, message }) => `  ${input ? `${input}: ` : ''}${message}`)
   return `${pluralize(lines.length, inputNoun())} ${isOrAre(lines.length)} invalid:\n${lines.join('\n')}`
 }

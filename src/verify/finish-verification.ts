@@ -13,10 +13,10 @@ import type { Report } from './report/report.ts'
 import {
   findDirectories,
   logOf,
-  type Outcome,
   progressOf,
   readProcess,
   readRequest,
+  type VerificationOutcome,
 } from './verification-files.ts'
 import {
   contextOf,
@@ -79,7 +79,7 @@ const awaitOutcome = (
   directory: string,
   request: VerificationRequest,
   kit: Pick<Kit, 'log' | 'clock' | 'signal'>,
-): Promise<Outcome | undefined> =>
+): Promise<VerificationOutcome | undefined> =>
   waitFor({
     ...kit,
     what: `the verdict on ${request.cluster}`,

@@ -3,10 +3,10 @@ import { sourceOf } from '../platform/machines/find-machines.ts'
 import type { Finding, Report } from './report/report.ts'
 
 /** The load balancer is part of AWS, except in front of the user's own machines, where nginx and keepalived are always real. */
-type Subject = StandIn | 'balancer'
+type StandInSubject = StandIn | 'balancer'
 
 /** What each check and drill tests. etcd is always real. Anything that is not listed, such as a power loss, tests the cluster as a whole. */
-const SUBJECTS: Readonly<Record<string, readonly Subject[]>> = {
+const SUBJECTS: Readonly<Record<string, readonly StandInSubject[]>> = {
   machines: ['machines'],
   etcd: [],
   api: ['RKE2'],

@@ -24,7 +24,7 @@ interface Versions {
   readonly restarts: number
 }
 
-export interface Change {
+export interface MeasuredChange {
   readonly name: 'upgrade' | 'scale'
   /** A healthy server that stays. */
   readonly writer: ClusterNode
@@ -44,7 +44,7 @@ export interface Change {
  */
 export async function measureChange(
   context: Context,
-  { name, writer, leaving = [], inputs, paths, versions, restartsServer = false }: Change,
+  { name, writer, leaving = [], inputs, paths, versions, restartsServer = false }: MeasuredChange,
   kit: Kit<ReportOutput>,
   work: (context: Context) => Promise<void>,
 ): Promise<Report> {

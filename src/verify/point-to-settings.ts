@@ -3,13 +3,13 @@ import type { Concern, UserSetting } from '../decisions/failures/user-settings.t
 import type { ClusterNodes } from '../decisions/state/nodes.ts'
 import { redactSecrets } from '../platform/nodes/redact-secrets.ts'
 import { distinct } from '../runtime/distinct.ts'
-import type { Check, Problem } from './checks/verdict/check.ts'
+import type { Check, CheckProblem } from './checks/verdict/check.ts'
 import type { Finding } from './report/report.ts'
 
 /** What a check concerns. Nothing if it has failed on some nodes only, since others of their role run with the same settings. */
 export function usualConcerns(
   { concerns = [] }: Pick<Check, 'concerns'>,
-  { on = [] }: Problem,
+  { on = [] }: CheckProblem,
   nodes: ClusterNodes,
 ): readonly Concern[] {
   const failing = new Set(on.flat())
@@ -24,7 +24,7 @@ export function usualConcerns(
  */
 export function withFaults(
   finding: Finding,
-  problem: Problem,
+  problem: CheckProblem,
   usual: readonly Concern[],
   settings: readonly UserSetting[],
 ): Finding {

@@ -30,7 +30,7 @@ export type ReportOutput =
 
 const FREE_TEXT = ['detail', 'summary', 'facts', 'remedy', 'evidence', 'untested', 'why', 'what']
 
-type ReportKit = Pick<Kit<ReportOutput>, 'log' | 'output' | 'summary' | 'tempDirectory'>
+type PublishKit = Pick<Kit<ReportOutput>, 'log' | 'output' | 'summary' | 'tempDirectory'>
 
 /**
  * Writes a report to its files, the outputs, the job summary and the log, before it fails the step.
@@ -38,7 +38,7 @@ type ReportKit = Pick<Kit<ReportOutput>, 'log' | 'output' | 'summary' | 'tempDir
  */
 export async function publishReport(
   found: Report,
-  kit: ReportKit & Pick<Kit, 'env'>,
+  kit: PublishKit & Pick<Kit, 'env'>,
   paths: ReportPaths = {},
   errorOf = failedVerdict,
 ): Promise<void> {
@@ -80,7 +80,7 @@ const failedVerdict = (report: Report) =>
   })
 
 /** Writes the files of a report and the job summary, and sets the outputs with their paths. */
-export async function publishFiles(report: Report, kit: ReportKit, paths: ReportPaths) {
+export async function publishFiles(report: Report, kit: PublishKit, paths: ReportPaths) {
   const written = await writeReport(report, kit, paths)
   const log = report.findings.find(({ requestLog }) => requestLog)?.requestLog
   if (!written.fault) kit.output('report-path', written.path)

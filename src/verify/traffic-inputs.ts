@@ -1,6 +1,6 @@
 import { join } from 'node:path'
 import * as z from 'zod'
-import type { Fault } from '../decisions/settings/settings.ts'
+import type { InputError } from '../decisions/settings/settings.ts'
 import { count, duration, text } from '../decisions/values/values.ts'
 import type { TrafficLimits } from './drills/evaluate-traffic.ts'
 
@@ -60,7 +60,7 @@ export const trafficInputs = {
 export type TrafficInputs = z.output<z.ZodObject<typeof trafficInputs>>
 
 /** Inputs that would have no effect. @param measures whether the run has drills, or changes the cluster */
-export function trafficFaults(given: Partial<TrafficInputs>, measures: boolean): Fault[] {
+export function trafficFaults(given: Partial<TrafficInputs>, measures: boolean): InputError[] {
   const refuse = (names: readonly (keyof TrafficInputs)[], message: string) =>
     names.filter((input) => given[input] !== undefined).map((input) => ({ input, message }))
   return [

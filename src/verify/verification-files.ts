@@ -24,7 +24,7 @@ const OUTCOME = 'outcome.json'
 export const logOf = (directory: string): string => join(directory, 'verification.log')
 
 /** What a verification ended with: a report, or an error that prevented it. */
-export type Outcome = { readonly report: Report } | { readonly failure: string }
+export type VerificationOutcome = { readonly report: Report } | { readonly failure: string }
 
 /** @returns the new directory */
 export async function createFiles(request: VerificationRequest, base: string): Promise<string> {
@@ -45,8 +45,11 @@ export const readProcess = (directory: string): BackgroundProcess | undefined =>
   backgroundProcess.safeParse(readJson(join(directory, PROCESS))).data
 
 /** Runs the verification, and writes its outcome at once and completely, since others wait for that file. */
-export async function writeOutcome(directory: string, verify: () => Promise<Report>): Promise<Outcome> {
-  const outcome: Outcome = await verify().then(
+export async function writeOutcome(
+  directory: string,
+  verify: () => Promise<Report>,
+): Promise<VerificationOutcome> {
+  const outcome: VerificationOutcome = await verify().then(
     (report) => ({ report }),
     (error: unknown) => ({ failure: describeError(error) }),
   )
@@ -57,14 +60,16 @@ export async function writeOutcome(directory: string, verify: () => Promise<Repo
 }
 
 /** How a verification ended, or what it is doing. */
-export type Progress = { readonly ended: Outcome | undefined } | { readonly now: string }
+export type VerificationProgress =
+  | { readonly ended: VerificationOutcome | undefined }
+  | { readonly now: string }
 
 /** `ended` is undefined when its process was killed, or has crashed. */
-export function progressOf(directory: string): Progress {
+export function progressOf(directory: string): VerificationProgress {
   // The process is checked before the outcome is read, because it may end in between.
   const started = readProcess(directory)
   const runs = started !== undefined && isRunning(started)
-  const outcome = readJson(join(directory, OUTCOME)) as Outcome | undefined
+  const outcome = readJson(join(directory, OUTCOME)) as VerificationOutcome | undefined
   if (outcome || !runs) return { ended: outcome }
   return {
     now:

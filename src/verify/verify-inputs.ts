@@ -1,6 +1,6 @@
 import { dirname, join } from 'node:path'
 import * as z from 'zod'
-import type { Fault } from '../decisions/settings/settings.ts'
+import type { InputError } from '../decisions/settings/settings.ts'
 import { choice, durationOrNone, list } from '../decisions/values/values.ts'
 import { compact } from '../runtime/compact.ts'
 import { step } from '../runtime/next-step.ts'
@@ -103,7 +103,7 @@ export type VerifyInputs = z.output<z.ZodObject<typeof verifyInputs>>
 /** Validates the combination of these inputs. @param given also with `servers`, in an action that creates the cluster */
 export const verifyFaults = (
   given: Partial<VerifyInputs> & { servers?: unknown; 'wait-for'?: unknown },
-): Fault[] =>
+): InputError[] =>
   compact([
     ...(given['wait-for'] === 'nodes' ? disturbances(given) : []).map((what) => ({
       input: 'wait-for',

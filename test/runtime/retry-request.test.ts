@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals'
 import { fetchWithRetry } from '../../src/runtime/http-request.ts'
 import { describeCause } from '../../src/runtime/retry-request.ts'
-import { always, type Fault, flakyServer, OUTAGE } from '../flaky-server.ts'
+import { always, flakyServer, OUTAGE, type ServerFailure } from '../flaky-server.ts'
 import { recordPauses } from '../record-pauses.ts'
 
 const GET = { method: 'GET', timeoutMs: 30_000 }
@@ -40,7 +40,7 @@ test.each<[string, number]>([
   expect(pauses).toEqual([seconds])
 })
 
-test.each<Fault>([403, 404])('%i is not retried', async (status) => {
+test.each<ServerFailure>([403, 404])('%i is not retried', async (status) => {
   expect(await fetchWithRetry((await flakyServer([status])).url, GET)).toMatchObject({ status })
 })
 

@@ -1,5 +1,5 @@
 import { parse } from 'yaml'
-import { type Condition, isMet } from '../../../src/decisions/cilium/value-conditions.ts'
+import { isMet, type ValueCondition } from '../../../src/decisions/cilium/value-conditions.ts'
 import type { YamlObject } from '../../../src/decisions/values/yaml-object.ts'
 import { type Part, partsOf } from './template-conditions.ts'
 
@@ -18,7 +18,7 @@ export interface NeededCrds {
 export function neededCrds(templates: string, defaults: string): NeededCrds {
   const values = (parse(defaults) ?? {}) as YamlObject
   const parts = partsOf(templates)
-  const isDefault = (one: Condition) =>
+  const isDefault = (one: ValueCondition) =>
     one.startsWith('!') ? !isMet(one.slice(1), values) : isMet(one, values)
   const lists = parts.flatMap((part) =>
     groupsOfObjects(part).flatMap((group) =>

@@ -1,7 +1,7 @@
-import type { Condition } from '../../../src/decisions/cilium/value-conditions.ts'
+import type { ValueCondition } from '../../../src/decisions/cilium/value-conditions.ts'
 
 /** One of these lists of conditions has to be met as a whole. */
-type Cases = readonly (readonly Condition[])[]
+type Cases = readonly (readonly ValueCondition[])[]
 
 const ALWAYS: Cases = [[]]
 const NEVER: Cases = []

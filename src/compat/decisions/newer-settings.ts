@@ -1,7 +1,7 @@
 import * as z from 'zod'
 import { asciiJson } from '../../decisions/values/ascii-json.ts'
 
-type Values = Readonly<Record<string, unknown>>
+type NewerValues = Readonly<Record<string, unknown>>
 
 /**
  * The settings that release 2e1b13ca does not know. Pinned workflows still run it. It stops with an error if one of them is
@@ -13,7 +13,7 @@ export const NEWER_SETTINGS: readonly string[] = ['kms-key', 'images-bucket', 'n
  * Settings in JSON's values, without the nulls that would stop 2e1b13ca. It can't read groups of which one has a script, and would replace their
  * machines with default agents. So such a cluster keeps the nulls that c687163b stored, and stops it before it changes anything.
  */
-export function forEarlierReleases(values: Values): Values {
+export function forEarlierReleases(values: NewerValues): NewerValues {
   const groups = values['node-groups']
   if (Array.isArray(groups) && groups.some((group) => 'node-setup' in group))
     return {
@@ -26,7 +26,7 @@ export function forEarlierReleases(values: Values): Values {
   )
 }
 
-const parse = (text: string): Values => z.record(z.string(), z.unknown()).parse(JSON.parse(text))
+const parse = (text: string): NewerValues => z.record(z.string(), z.unknown()).parse(JSON.parse(text))
 
 /** What 2e1b13ca would drop of the settings that are in use. */
 export const newerPart = (text: string): string =>

@@ -1,8 +1,8 @@
 import {
   isForged,
   type Lease,
+  type LeaseLoss,
   type LeaseText,
-  type Loss,
   leaseExpiry,
   lossOf,
   RENEW_SECONDS,
@@ -125,7 +125,7 @@ const READS = 3
 const BETWEEN_READS_MS = 1_000
 
 /** How the lease was lost: to another run, or by deletion, as with its cluster. Undefined if this run still holds it. */
-async function findLoss({ aws, cluster, clock }: LeaseContext, held: HeldLease): Promise<Loss> {
+async function findLoss({ aws, cluster, clock }: LeaseContext, held: HeldLease): Promise<LeaseLoss> {
   const isNew = clock.now() - held.writtenAt < (RENEW_SECONDS * 1000) / 2
   for (let read = 1; ; read++) {
     const loss = lossOf(held, await readLeases(aws.ssm, cluster))

@@ -1,11 +1,11 @@
 import { compact } from '../../runtime/compact.ts'
 import { nodePortOf } from '../settings/exposed-ports.ts'
-import { allSettings, type Fault, type Settings } from '../settings/settings.ts'
+import { allSettings, type InputError, type Settings } from '../settings/settings.ts'
 import { chosenMachines } from '../settings/topology.ts'
 import { names } from '../state/names.ts'
 import { contains } from '../values/cidr.ts'
 
-export function publicWithoutRanges(settings: Partial<Settings>): Fault | undefined {
+export function publicWithoutRanges(settings: Partial<Settings>): InputError | undefined {
   const ranges = settings['allowed-cidrs']
   if (settings['load-balancer'] !== 'internet-facing' || ranges === undefined || ranges.length)
     return undefined
@@ -17,7 +17,7 @@ export function publicWithoutRanges(settings: Partial<Settings>): Fault | undefi
 }
 
 /** A default can't be distinguished from the same value that the user wrote, so only the other value is an error. */
-export function balancerSettingsWithoutBalancer(settings: Partial<Settings>): Fault[] {
+export function balancerSettingsWithoutBalancer(settings: Partial<Settings>): InputError[] {
   if (settings.balancer !== 'none' || settings.machines === 'own') return []
   const ofBalancer = { 'load-balancer': 'internet-facing', 'health-check': 'classic' } as const
   return Object.entries(ofBalancer)
@@ -29,7 +29,7 @@ const NGINX_ON_EC2 =
   'nginx is for your own machines, because a VPC can’t route to a floating address. On EC2, choose nlb or none'
 
 /** Rules for a pair of machines with nginx. An action without the input `balancer-address` doesn't need it. */
-export function pairFaults(settings: Partial<Settings>): Fault[] {
+export function pairFaults(settings: Partial<Settings>): InputError[] {
   const { 'balancer-address': address } = settings
   const { machines, balancer } = chosenMachines(settings)
   if (balancer !== 'nginx') return []
@@ -60,7 +60,7 @@ const WITHOUT_NLB = {
 // AWS allows 32 characters in the name of a target group, which ends with the port.
 const LONGEST_NAME = 32
 
-export function exposeFaults(settings: Partial<Settings>): Fault[] {
+export function exposeFaults(settings: Partial<Settings>): InputError[] {
   const { expose = [], 'expose-cidrs': ranges = [], 'cluster-name': name = '' } = settings
   if (!expose.length)
     return compact([

@@ -1,4 +1,4 @@
-import { allow, type Place } from '../permissions/permission.ts'
+import { type ArnScope, allow } from '../permissions/permission.ts'
 import type { SimulatedRequest } from '../permissions/simulation.ts'
 import { kubernetesTag } from '../state/tags.ts'
 
@@ -55,7 +55,10 @@ const OF_SERVICE = `a${'?'.repeat(31)}`
  * What AWS's cloud controller needs on the nodes’ role for Services of type LoadBalancer: it may only change what has the tag of this
  * cluster (kubernetes/cloud-provider-aws, page "Prerequisites", without its rights for nodes, routes and volumes).
  */
-export function balancerStatements({ cluster, partition }: Pick<Place, 'cluster' | 'partition'>): object[] {
+export function balancerStatements({
+  cluster,
+  partition,
+}: Pick<ArnScope, 'cluster' | 'partition'>): object[] {
   const { key, value } = kubernetesTag(cluster)
   const tagged = (kind: 'RequestTag' | 'ResourceTag') => ({ StringEquals: { [`aws:${kind}/${key}`]: value } })
   const any = (service: string, type: string) => `arn:${partition}:${service}:*:*:${type}/*`
@@ -86,7 +89,7 @@ export function balancerStatements({ cluster, partition }: Pick<Place, 'cluster'
 }
 
 /** Requests that the policy allows, to check the user’s own role. */
-export function balancerRequests({ cluster, region, account, partition }: Place): SimulatedRequest[] {
+export function balancerRequests({ cluster, region, account, partition }: ArnScope): SimulatedRequest[] {
   const { key, value } = kubernetesTag(cluster)
   const one = (service: string, type: string) => `arn:${partition}:${service}:${region}:${account}:${type}/*`
   return [

@@ -9,12 +9,12 @@ export const addressUse = z.object({
   /** Who has the address now: a hardware address, or `this machine`. Empty if it is free, or the pair has it. */
   holder: z.string(),
 })
-type Use = z.output<typeof addressUse> & { readonly name: string }
+type NamedAddressUse = z.output<typeof addressUse> & { readonly name: string }
 
 /** Why two machines can't share this address, one line per problem. */
 export function floatingAddressFaults(
   address: string,
-  uses: readonly Use[],
+  uses: readonly NamedAddressUse[],
   machines: readonly CheckedMachine[],
 ): string[] {
   const fault = (what: string) => `balancer-address: ${address} ${what}`

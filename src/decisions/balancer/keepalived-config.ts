@@ -2,7 +2,7 @@
 // servers whose API is not ready out of nginx.
 const DIRECTORY = '/var/lib/rke2-action/balancer'
 
-interface Options {
+interface KeepalivedOptions {
   /** The floating address. */
   readonly address: string
   /** This machine's own address, and that of the other one, if there is one. */
@@ -17,7 +17,7 @@ interface Options {
  * The requests of `api` end after 6.5 s in all. Its `timeout` is far longer, because keepalived counts a check that is merely slow as failed.
  * Whichever machine has lost the address doesn't take it back, so a repaired one interrupts nothing.
  */
-export const keepalivedConfig = ({ address, own, peer }: Options): string => `global_defs {
+export const keepalivedConfig = ({ address, own, peer }: KeepalivedOptions): string => `global_defs {
   enable_script_security
   script_user root
   vrrp_version 3

@@ -1,5 +1,5 @@
 /** The settings of nginx. */
-interface Options {
+interface NginxOptions {
   /** Addresses of the servers that have joined. */
   readonly servers: readonly string[]
   /** Seconds until an idle connection is closed. */
@@ -13,7 +13,7 @@ const PORTS = { api: 6443, supervisor: 9345 } as const
  * adds that line. An nginx without a subscription notices a dead server only by failed connections, so it gets no server that still joins, and
  * check-servers.sh adds `down` to the lines of a server whose API is not ready.
  */
-export const nginxConfig = ({ servers, idleTimeout }: Options): string => `daemon off;
+export const nginxConfig = ({ servers, idleTimeout }: NginxOptions): string => `daemon off;
 worker_processes auto;
 pid /run/rke2-action-nginx.pid;
 error_log stderr;

@@ -49,27 +49,27 @@ export function withoutObsolete(values: YamlObject): { left: YamlObject; faults:
   return { left, faults: faulty.map(([path, instead]) => `"${path}": ${instead}`) }
 }
 
-type Condition = (value: unknown, values: YamlObject) => boolean
+type ValuePredicate = (value: unknown, values: YamlObject) => boolean
 
 const notOneOf =
-  (...allowed: readonly unknown[]): Condition =>
+  (...allowed: readonly unknown[]): ValuePredicate =>
   (value) =>
     value !== undefined && value !== null && value !== '' && !allowed.includes(value)
-const enabled: Condition = (value) => value === true
-const disabled: Condition = (value) => value === false || value === 0
+const enabled: ValuePredicate = (value) => value === true
+const disabled: ValuePredicate = (value) => value === false || value === 0
 const requires =
-  (other: string): Condition =>
+  (other: string): ValuePredicate =>
   (value, values) =>
     value === true && !at(values, other)
 const bothSet =
-  (other: string): Condition =>
+  (other: string): ValuePredicate =>
   (value, values) =>
     [value, at(values, other)].every((one) => (Array.isArray(one) ? one.length : one))
 
 const NEEDS_NATIVE = 'remove it: it needs native routing, and these clusters use a tunnel'
 
 /** Invalid values, by their path, after the user's values are merged with ours. What the chart rejects is taken from its templates. */
-const RULES: readonly [path: string, wrong: Condition, why: string][] = [
+const RULES: readonly [path: string, wrong: ValuePredicate, why: string][] = [
   // Not possible with the machines and the RKE2 configuration of these clusters.
   [
     'kubeProxyReplacement',
@@ -108,7 +108,7 @@ const RULES: readonly [path: string, wrong: Condition, why: string][] = [
     'also set ipam.operator.clusterPoolIPv4PodCIDRList: the chart’s default, 10.0.0.0/8, overlaps service-cidr',
   ],
   ['eni.enabled', enabled, 'remove it: the nodes’ IAM role may not create network interfaces'],
-  ...['azure', 'alibabacloud', 'gke', 'aksbyocni'].map((cloud): [string, Condition, string] => [
+  ...['azure', 'alibabacloud', 'gke', 'aksbyocni'].map((cloud): [string, ValuePredicate, string] => [
     `${cloud}.enabled`,
     enabled,
     'remove it: the machines are in AWS',
@@ -133,7 +133,7 @@ const RULES: readonly [path: string, wrong: Condition, why: string][] = [
     bothSet('k8sServiceHost'),
     'remove it: k8sServiceHost is already set, and the chart rejects both together',
   ],
-  ...['operator.enabled', 'operator.replicas'].map((path): [string, Condition, string] => [
+  ...['operator.enabled', 'operator.replicas'].map((path): [string, ValuePredicate, string] => [
     path,
     disabled,
     'remove it: without the operator no node becomes ready',
@@ -161,7 +161,7 @@ const RULES: readonly [path: string, wrong: Condition, why: string][] = [
     (id, values) => Boolean(id) && (at(values, 'cluster.name') ?? 'default') === 'default',
     'it needs a cluster.name other than default',
   ],
-  ...['ingressController', 'gatewayAPI'].map((part): [string, Condition, string] => [
+  ...['ingressController', 'gatewayAPI'].map((part): [string, ValuePredicate, string] => [
     `${part}.enabled`,
     (value, values) => value === true && at(values, 'l7Proxy') === false,
     'it can’t be used with l7Proxy: false',

@@ -5,10 +5,10 @@ import { at } from './cilium-rules.ts'
  * A condition on a value of a chart: `a.b` true or not empty, `!a.b` false or empty, `a.b=text` this text. A trailing `?` means that the chart's default
  * meets the condition, so only a value of the user can break it.
  */
-export type Condition = string
+export type ValueCondition = string
 
 /** @param values the user's values merged with ours, without the chart's defaults */
-export function isMet(condition: Condition, values: YamlObject): boolean {
+export function isMet(condition: ValueCondition, values: YamlObject): boolean {
   const [, not, path = '', wanted, byDefault] = /^(!?)([^=?]+)(?:=([^?]*))?(\??)$/.exec(condition) ?? []
   const value = at(values, path)
   if (value === undefined) return Boolean(byDefault)

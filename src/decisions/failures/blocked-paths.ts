@@ -1,14 +1,14 @@
 import { advice } from '../../runtime/advice.ts'
 import { distinct } from '../../runtime/distinct.ts'
 import { listNames } from '../../runtime/name-ranges.ts'
-import type { Network } from '../rke2/network-timeouts.ts'
-import type { Inspection, Obstacle, Path } from './join-inspection.ts'
+import type { NetworkKind } from '../rke2/network-timeouts.ts'
+import type { Inspection, JoinObstacle, ServerPath } from './join-inspection.ts'
 
 /** What the runner knows about a join. */
 export interface JoinRoute {
   /** All servers of the cluster. */
   readonly servers: readonly { readonly name: string; readonly privateIp: string; readonly works: boolean }[]
-  readonly network: Network
+  readonly network: NetworkKind
   /** Whether the node has been in the cluster. Then it knows all servers, and doesn't need the address through which it has joined. */
   readonly wasMember: boolean
   readonly isServer: boolean
@@ -17,12 +17,12 @@ export interface JoinRoute {
 const SUPERVISOR = 9345
 
 /** Seconds for which a link may be down. That of an edge may be for a minute. */
-export const OUTAGE_SECONDS: Readonly<Record<Network, number>> = { lan: 25, wan: 60, edge: 120 }
+export const OUTAGE_SECONDS: Readonly<Record<NetworkKind, number>> = { lan: 25, wan: 60, edge: 120 }
 
 /** A new network load balancer needs up to five minutes until its targets get connections. */
 const BALANCER_SECONDS = 300
 
-const SYMPTOMS: Readonly<Record<Path['outcome'], string>> = {
+const SYMPTOMS: Readonly<Record<ServerPath['outcome'], string>> = {
   answers: 'answers',
   refused: 'refuses connections',
   silent: 'gives no answer',
@@ -33,13 +33,13 @@ const SYMPTOMS: Readonly<Record<Path['outcome'], string>> = {
   proxy: 'can’t be reached through the proxy',
 }
 
-const works = ({ outcome }: Path) => outcome === 'answers'
+const works = ({ outcome }: ServerPath) => outcome === 'answers'
 
-const describePath = ({ host, port, outcome, detail }: Path) =>
+const describePath = ({ host, port, outcome, detail }: ServerPath) =>
   `${host}:${port} ${SYMPTOMS[outcome]}${detail && outcome !== 'silent' ? ` (${detail})` : ''}`
 
 /** The first port that the node needs, and reaches nowhere. The servers that it has tried are known to work, so the way is at fault. */
-export function findBlockedPath(inspection: Inspection, route: JoinRoute): Obstacle | undefined {
+export function findBlockedPath(inspection: Inspection, route: JoinRoute): JoinObstacle | undefined {
   const { paths, joinAddress } = inspection
   const toPort = (port: number) => paths.filter((path) => path.port === port)
   const others = distinct(paths.map(({ port }) => port)).filter((port) => port !== SUPERVISOR)
@@ -60,7 +60,7 @@ export function findBlockedPath(inspection: Inspection, route: JoinRoute): Obsta
 const serverAt = (host: string, { servers }: JoinRoute) => servers.find(({ privateIp }) => privateIp === host)
 
 /** The supervisors of which one must answer. */
-function supervisorsNeeded({ paths, joinAddress }: Inspection, route: JoinRoute): Path[] {
+function supervisorsNeeded({ paths, joinAddress }: Inspection, route: JoinRoute): ServerPath[] {
   const all = paths.filter(({ port }) => port === SUPERVISOR)
   // A member of etcd starts without any.
   if (route.wasMember) return route.isServer ? [] : all
@@ -68,10 +68,10 @@ function supervisorsNeeded({ paths, joinAddress }: Inspection, route: JoinRoute)
 }
 
 function toObstacle(
-  blocked: readonly Path[],
-  paths: readonly Path[],
+  blocked: readonly ServerPath[],
+  paths: readonly ServerPath[],
   route: JoinRoute,
-): Obstacle | undefined {
+): JoinObstacle | undefined {
   const [first] = blocked
   if (!first) return undefined
   const hosts = blocked.map(({ host }) => host)
@@ -86,9 +86,9 @@ function toObstacle(
 }
 
 function explain(
-  { port, outcome, proxy }: Path,
-  { where, hosts, open }: { where: string; hosts: readonly string[]; open: Path | undefined },
-): Pick<Obstacle, 'cause' | 'change'> {
+  { port, outcome, proxy }: ServerPath,
+  { where, hosts, open }: { where: string; hosts: readonly string[]; open: ServerPath | undefined },
+): Pick<JoinObstacle, 'cause' | 'change'> {
   if (proxy)
     return {
       cause: `RKE2 connects to ${where} through the proxy ${proxy}, which fails, because NO_PROXY lacks ${listNames(hosts)}`,

@@ -41,7 +41,7 @@ const trouble = z.object({
   /** Seconds for which it was seen to go on after anything else in kube-system has become ready. */
   seconds: z.number(),
 })
-export type Trouble = z.output<typeof trouble>
+export type ComponentProblem = z.output<typeof trouble>
 
 /** What lib/components.py reads. */
 export const componentsSchema = z.object({
@@ -88,8 +88,8 @@ export function configuredBy({
  * How long a trouble must go on before waiting is pointless, in seconds. A busy machine makes things time out, but it doesn't change what the
  * scheduler, a registry or a policy answers.
  */
-function patienceFor(one: Trouble): number {
-  const patience: Record<Trouble['state'], number> = {
+function patienceFor(one: ComponentProblem): number {
+  const patience: Record<ComponentProblem['state'], number> = {
     starting: Number.POSITIVE_INFINITY,
     unscheduled: 15,
     unpulled: isPullRefused(one.why) ? 15 : 120,
@@ -109,14 +109,14 @@ export const isBusy = ({ troubles }: Components): boolean =>
   troubles.some(({ state, age }) => state === 'starting' && age < SYSTEM_SECONDS)
 
 /** The troubles that will not pass by themselves. */
-export const findLasting = (components: Components): Trouble[] =>
+export const findLasting = (components: Components): ComponentProblem[] =>
   components.troubles.filter(
     (one) =>
       one.seconds >= patienceFor(one) &&
       (!isBusy(components) || (one.state === 'crashing' && !patienceFor(one))),
   )
 
-export const isNetwork = ({ name }: Trouble): boolean =>
+export const isNetwork = ({ name }: ComponentProblem): boolean =>
   ['cilium', 'cilium-operator', 'helm-install-rke2-cilium'].includes(name)
 
 /** Cilium is the first pod that needs the API server and its admission, and the controller manager gives it the node's addresses. */
@@ -128,7 +128,7 @@ export const NEEDED_BY_CILIUM: readonly Concern[] = [
 ]
 
 /** What keeps Cilium from ever running in a new cluster. Its first start is the slowest of all, so neither probes nor timeouts count. */
-export const findNetworkFault = (components: Components): Trouble | undefined =>
+export const findNetworkFault = (components: Components): ComponentProblem | undefined =>
   findLasting(components).find(
     (one) =>
       isNetwork(one) &&
@@ -138,7 +138,7 @@ export const findNetworkFault = (components: Components): Trouble | undefined =>
   )
 
 /** Manifests can't hold a Secret, and a later step may add a node without taints. */
-function waitsForLaterStep({ state, why }: Trouble): boolean {
+function waitsForLaterStep({ state, why }: ComponentProblem): boolean {
   if (state === 'blocked') return /secret "[^"]+" not found/.test(why)
   const reasons = schedulingReasons(why)
     .replace(/^.*?: /, '')
@@ -147,20 +147,21 @@ function waitsForLaterStep({ state, why }: Trouble): boolean {
 }
 
 /** Whether the job fails if this trouble lasts: the settings of a new cluster have asked for something of which nothing works. */
-export const isRequired = (one: Trouble, components: Components): boolean =>
+export const isRequired = (one: ComponentProblem, components: Components): boolean =>
   one.isConfigured && one.isDown && isNewCluster(components) && !waitsForLaterStep(one)
 
-export const isManifest = ({ state }: Trouble): boolean => state === 'unapplied' || state === 'pending'
+export const isManifest = ({ state }: ComponentProblem): boolean =>
+  state === 'unapplied' || state === 'pending'
 
-const isJob = ({ name, release }: Trouble) => name === `helm-install-${release}`
+const isJob = ({ name, release }: ComponentProblem) => name === `helm-install-${release}`
 
-export const isDns = ({ name }: Pick<Trouble, 'name'>): boolean => name.endsWith('rke2-coredns')
+export const isDns = ({ name }: Pick<ComponentProblem, 'name'>): boolean => name.endsWith('rke2-coredns')
 
 /** What is missing, as users know it. */
-export const subjectOf = (one: Trouble): string => (isJob(one) ? one.release : one.name)
+export const subjectOf = (one: ComponentProblem): string => (isJob(one) ? one.release : one.name)
 
 /** `rke2-traefik is not installed: Error: …` */
-export function describeTrouble(one: Trouble): string {
+export function describeTrouble(one: ComponentProblem): string {
   const why = one.state === 'unscheduled' ? schedulingReasons(one.why) : one.why
   if (isManifest(one)) return `RKE2 can’t apply ${one.name}: ${why}`
   if (isJob(one)) return `the chart ${one.release} is not installed: ${why}`
@@ -169,7 +170,7 @@ export function describeTrouble(one: Trouble): string {
 }
 
 /** The next step. */
-export function remedyOf(one: Trouble): string {
+export function remedyOf(one: ComponentProblem): string {
   if (isManifest(one))
     return 'Correct that object. RKE2 tries again every 15 s, so this is expected if a later step installs its kind.'
   if (one.state === 'denied') return 'Allow that connection, or leave kube-system out of the policy.'
@@ -185,9 +186,9 @@ export function remedyOf(one: Trouble): string {
 }
 
 /** Whose settings can cause it, the likeliest first. */
-export function concernsOf(one: Trouble): Concern[] {
+export function concernsOf(one: ComponentProblem): Concern[] {
   if (isManifest(one)) return [one.name]
-  const beside: Partial<Record<Trouble['state'], Concern[]>> = {
+  const beside: Partial<Record<ComponentProblem['state'], Concern[]>> = {
     unscheduled: ['kubelet', 'kube-scheduler'],
     unpulled: ['containerd'],
     // A pod that runs, but doesn't work, often lacks a connection.

@@ -19,7 +19,7 @@ const path = z.object({
   ahead: z.number().optional(),
 })
 /** The way from a joining node to one port of a server or of the load balancer. */
-export type Path = z.output<typeof path>
+export type ServerPath = z.output<typeof path>
 
 const loggedError = z.object({
   /** The kubelet and containerd only if they have exited. */
@@ -46,7 +46,7 @@ export const inspectionSchema = z.object({
 export type Inspection = z.output<typeof inspectionSchema>
 
 /** Why a node has not joined. */
-export interface Obstacle {
+export interface JoinObstacle {
   /** The same text for all nodes with this cause. Empty if none is known. */
   readonly cause: string
   /** One or two lines. */

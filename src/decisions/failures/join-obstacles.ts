@@ -3,7 +3,7 @@ import { distinct } from '../../runtime/distinct.ts'
 import { findBlockedPath, type JoinRoute, OUTAGE_SECONDS } from './blocked-paths.ts'
 import { findCause } from './causes.ts'
 import { isTimeout, mayPass } from './crash-loop.ts'
-import type { Inspection, LoggedError, Obstacle } from './join-inspection.ts'
+import type { Inspection, JoinObstacle, LoggedError } from './join-inspection.ts'
 
 const NEVER = Number.POSITIVE_INFINITY
 /** Long enough for a second look, so that an error from before the user's correction never counts. */
@@ -34,7 +34,7 @@ const quote = ({ program, line }: LoggedError) => `${program === 'rke2' ? 'RKE2'
 const complaintsOf = ({ inspection, crash }: Join) =>
   compact([crash, ...inspection.errors.filter(isRecent).map(quote)])
 
-function findTakenPort(join: Join): Obstacle | undefined {
+function findTakenPort(join: Join): JoinObstacle | undefined {
   for (const { port, program, pid } of join.inspection.holders) {
     const line = complaintsOf(join).find((one) => one.includes(`:${port}: bind: address already in use`))
     if (line)
@@ -50,7 +50,7 @@ function findTakenPort(join: Join): Obstacle | undefined {
 }
 
 /** What our own connections show is only certain once RKE2 has failed too. */
-function findFailedPath(join: Join): Obstacle | undefined {
+function findFailedPath(join: Join): JoinObstacle | undefined {
   const blocked = findBlockedPath(join.inspection, join)
   const [error] = join.inspection.errors
   if (!blocked) return undefined
@@ -61,7 +61,7 @@ function findFailedPath(join: Join): Obstacle | undefined {
 
 const skewOf = ({ paths }: Inspection) => paths.find(({ ahead }) => ahead !== undefined)?.ahead
 
-function findWrongClock(join: Join): Obstacle | undefined {
+function findWrongClock(join: Join): JoinObstacle | undefined {
   const ahead = skewOf(join.inspection) ?? 0
   const line = complaintsOf(join).find((one) => one.includes('has expired or is not yet valid'))
   if (!line || Math.abs(ahead) < SKEW_SECONDS) return undefined
@@ -77,7 +77,7 @@ function findWrongClock(join: Join): Obstacle | undefined {
 }
 
 /** systemd starts RKE2 again after 5 s, and RKE2 its kubelet. */
-function findExits({ inspection, restarts, network }: Join): Obstacle | undefined {
+function findExits({ inspection, restarts, network }: Join): JoinObstacle | undefined {
   const error = inspection.errors.find(({ isFatal, age }) => isFatal && age <= ATTEMPT_SECONDS)
   const isKubelet = error?.program === 'kubelet'
   const times = isKubelet ? error.times : restarts
@@ -95,7 +95,7 @@ function findExits({ inspection, restarts, network }: Join): Obstacle | undefine
   }
 }
 
-function findKnownMessage(join: Join): Obstacle | undefined {
+function findKnownMessage(join: Join): JoinObstacle | undefined {
   for (const line of complaintsOf(join)) {
     const known = findCause(line)
     // A server refuses nodes for a moment while it starts, and keeps the password of a deleted Node for some seconds.
@@ -115,7 +115,7 @@ function findKnownMessage(join: Join): Obstacle | undefined {
 const WITHOUT_CONFIG = /^Waiting to retrieve agent configuration; server is not ready: (.*)/
 
 /** RKE2 blames the server for every error in its own configuration too, and tries for ever (k3s, pkg/agent/config/config.go, Get). */
-function findOwnFault({ inspection, servers, network }: Join): Obstacle | undefined {
+function findOwnFault({ inspection, servers, network }: Join): JoinObstacle | undefined {
   const error = inspection.errors.find((one) => isRecent(one) && WITHOUT_CONFIG.test(one.line))
   const reason = WITHOUT_CONFIG.exec(error?.line ?? '')?.[1] ?? ''
   // A status of HTTP is the server's answer, and that may change.
@@ -133,7 +133,7 @@ function findOwnFault({ inspection, servers, network }: Join): Obstacle | undefi
 const RULES = [findTakenPort, findFailedPath, findWrongClock, findExits, findKnownMessage, findOwnFault]
 
 /** Why a node has not joined. Without a known cause, it has the error that RKE2 repeats. */
-export function findObstacle(join: Join): Obstacle {
+export function findObstacle(join: Join): JoinObstacle {
   const found = RULES.flatMap((rule) => rule(join) ?? [])
   const [error] = join.inspection.errors
   const said = join.crash || (error && quote(error))
@@ -156,7 +156,7 @@ export function describeRuledOut(inspection: Inspection): string {
 /** Follows the obstacles of one wait. @returns a function that says for how many seconds a node has had this one without a break */
 export function watchObstacles(): (
   node: string,
-  obstacle: Obstacle,
+  obstacle: JoinObstacle,
   seen: { from: number; to: number },
 ) => number {
   const followed = new Map<
@@ -182,7 +182,7 @@ export function guessObstacle({
   tail: string
   crash: string
   restarts: number
-}): Obstacle {
+}): JoinObstacle {
   const lines = compact([...tail.split('\n'), crash]).toReversed()
   const line =
     lines.find(findCause) ?? lines.find((one) => /level=fatal|process exited/.test(one)) ?? lines[0]

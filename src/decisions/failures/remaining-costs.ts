@@ -6,7 +6,7 @@ import { endOf, NEVER } from '../state/expiry.ts'
 import { latestTime, timeTag } from '../state/tags.ts'
 
 /** What stops every deletion of a cluster, also a sweep's, until somebody removes it. */
-export interface Obstacle {
+export interface DeletionObstacle {
   /** After "because". Undefined if an error has named it already. */
   readonly why?: string
   /** The commands that remove it. */
@@ -31,7 +31,7 @@ export interface Remains {
   readonly charged: string
   /** Names of the kinds that could not be listed. */
   readonly unlisted: readonly string[]
-  readonly obstacle: Obstacle | undefined
+  readonly obstacle: DeletionObstacle | undefined
   /** Whether a deletion has failed, rather than been left out. */
   readonly hasFailed: boolean
 }

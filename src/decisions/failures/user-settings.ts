@@ -21,14 +21,14 @@ export const userSetting = z.object({
 })
 export type UserSetting = z.output<typeof userSetting>
 
-type Path = readonly (string | number)[]
+type SettingPath = readonly (string | number)[]
 
 /** A document that the user has written. */
-export interface Source {
+export interface SettingSource {
   readonly value: unknown
-  placeOf(path: Path): UserSetting['place']
+  placeOf(path: SettingPath): UserSetting['place']
   /** The documents of the value at this path, which may be text or name files. */
-  open(path: Path, value: unknown): Source[]
+  open(path: SettingPath, value: unknown): SettingSource[]
 }
 
 /** What RKE2's keys and the inputs configure, by their names (rancher/rke2, pkg/cli/cmds). */
@@ -58,14 +58,18 @@ const MAX_VALUES = 30
 const scalarsIn = (value: unknown): string[] =>
   typeof value === 'object' ? Object.values(value ?? {}).flatMap(scalarsIn) : [String(value)]
 
-function toSetting(source: Source, path: Path, setting: Omit<UserSetting, 'place'>): UserSetting {
+function toSetting(
+  source: SettingSource,
+  path: SettingPath,
+  setting: Omit<UserSetting, 'place'>,
+): UserSetting {
   const place = source.placeOf(path)
   const values = setting.values.filter((value) => value.length <= 200).slice(0, MAX_VALUES)
   return { ...setting, values, ...(place && { place }) }
 }
 
 /** Each argument in a list is a setting of its own. */
-function listRke2(source: Source): UserSetting[] {
+function listRke2(source: SettingSource): UserSetting[] {
   return Object.entries(isObject(source.value) ? source.value : {}).flatMap(([written, value]) => {
     const key = written.replace(/\+$/, '')
     const items = scalarsIn(value)
@@ -94,7 +98,7 @@ function leavesOf(
   return Object.entries(value).flatMap(([key, inner]) => leavesOf(inner, [...path, key]))
 }
 
-const listValues = (source: Source, title: string, chart: string): UserSetting[] =>
+const listValues = (source: SettingSource, title: string, chart: string): UserSetting[] =>
   leavesOf(source.value).map(({ path, value }) =>
     toSetting(source, path, {
       key: `${title} ${path.join('.')}`,
@@ -106,7 +110,7 @@ const listValues = (source: Source, title: string, chart: string): UserSetting[]
 
 const ADMISSION = /Admission|Webhook|^(ResourceQuota|LimitRange|PriorityClass|Namespace)$/
 
-function listObject(source: Source): UserSetting[] {
+function listObject(source: SettingSource): UserSetting[] {
   const { kind, metadata, spec, items } = isObject(source.value)
     ? source.value
     : ({} as Record<string, unknown>)
@@ -130,7 +134,7 @@ function listObject(source: Source): UserSetting[] {
   return [toSetting(source, ['kind'], { key, names: [name], values: [], touches })]
 }
 
-const listCilium = (source: Source): UserSetting[] =>
+const listCilium = (source: SettingSource): UserSetting[] =>
   Object(source.value).kind ? listObject(source) : listValues(source, 'cilium-values', 'rke2-cilium')
 
 const LISTS = new Map([
@@ -152,7 +156,7 @@ export const isDocument = (name: string): boolean => LISTS.has(name)
  * The keys that can break a cluster, by the name of their input. The settings need not be valid.
  * @param config has a mapping of inputs as its value
  */
-export function listUserSettings(config: Source): Record<string, UserSetting[]> {
+export function listUserSettings(config: SettingSource): Record<string, UserSetting[]> {
   const settings = Object.entries(isObject(config.value) ? config.value : {}).map(([name, value]) => {
     const list = LISTS.get(name)
     if (list) return [name, config.open([name], value).flatMap(list).map(withRole(name))]

@@ -22,7 +22,7 @@ export interface NewResources {
   readonly gp3Gib: number
 }
 
-interface Options {
+interface NewResourceOptions {
   readonly spec: Pick<ClusterSpec, 'balancer' | 'clusterName' | 'createVpc' | 'expose' | 'instanceProfile'>
   readonly launches: readonly PlannedMachines[]
   readonly network: { readonly vpcId: string; readonly cidrs: readonly string[] }
@@ -32,7 +32,13 @@ interface Options {
 }
 
 /** All resources of the cluster, whether they exist or not. */
-export function allResources({ spec, launches, network, endpoints, ranges }: Options): NewResources {
+export function allResources({
+  spec,
+  launches,
+  network,
+  endpoints,
+  ranges,
+}: NewResourceOptions): NewResources {
   const own = spec.instanceProfile ? 0 : 2
   const balancers = spec.balancer === 'nlb' ? 1 : 0
   const vpc = spec.createVpc && !network.vpcId ? 1 : 0
@@ -56,7 +62,10 @@ export function allResources({ spec, launches, network, endpoints, ranges }: Opt
 }
 
 /** The resources that don't exist yet. */
-export function missingResources(options: Options, resources: readonly PlannedResource[]): NewResources {
+export function missingResources(
+  options: NewResourceOptions,
+  resources: readonly PlannedResource[],
+): NewResources {
   const created = resources.filter(({ change }) => change === 'create')
   const missing = (kind: ResourceKind) => created.filter((one) => one.kind === kind).length
   const balancerGroup = names.balancerSecurityGroup(options.spec.clusterName)

@@ -6,7 +6,7 @@ import type { PlannedLaunch, PoolPlan, PoolRequest } from './launch-plan.ts'
 import { machinePools } from './machine-pools.ts'
 
 /** `create`: it does not exist; `keep`: it exists and stays unchanged; `start`: a stopped machine; `extra`: more than requested, and it stays. */
-export type Change = 'create' | 'keep' | 'start' | 'extra'
+export type MachineChange = 'create' | 'keep' | 'start' | 'extra'
 
 /** The kinds of resources in a plan, as its rows name them. */
 export type ResourceKind =
@@ -29,7 +29,7 @@ export interface PlannedResource {
   readonly name: string
   /** More than one for machines that are launched together. */
   readonly count: number
-  readonly change: Change
+  readonly change: MachineChange
   readonly detail: string
 }
 
@@ -141,7 +141,7 @@ function isExtra(
   return nodesOf(request, nodes).indexOf(node) >= request.count
 }
 
-const changeOf = ({ state }: ClusterNode): Change =>
+const changeOf = ({ state }: ClusterNode): MachineChange =>
   state === 'stopped' || state === 'stopping' ? 'start' : 'keep'
 
 /** One row per launch, including its volumes. */

@@ -17,7 +17,7 @@ export interface ScalePlan {
 }
 
 /** What decides which machines go first and last. */
-interface Facts {
+interface ScaleFacts {
   readonly placement: Placement
   /** Names of servers that are not healthy etcd members. Each is a missing vote for the quorum. */
   readonly sick: readonly string[]
@@ -31,7 +31,7 @@ interface Facts {
 export function scalePlan(
   requests: readonly MachineRequest[],
   { servers, agents }: ClusterNodes,
-  facts: Facts,
+  facts: ScaleFacts,
 ): ScalePlan {
   const leaving = [...agents, ...servers].filter((node) => node.leaving)
   const staying = stayingOf([...agents, ...servers])
@@ -60,7 +60,7 @@ export function scalePlan(
 }
 
 /** The machines to remove: the least valuable first, and among equals the newest one in the fullest zone. */
-function surplusOf(present: readonly ClusterNode[], count: number, facts: Facts): ClusterNode[] {
+function surplusOf(present: readonly ClusterNode[], count: number, facts: ScaleFacts): ClusterNode[] {
   if (present.length <= count) return []
   const worths = new Map(present.map((node) => [node, worthOf(node, facts)]))
   const worth = (node: ClusterNode) => worths.get(node) ?? 0
@@ -77,7 +77,7 @@ function surplusOf(present: readonly ClusterNode[], count: number, facts: Facts)
 }
 
 /** The higher, the later a machine leaves. Each reason to keep it outweighs all that follow. */
-function worthOf({ name, state }: ClusterNode, { placement, sick, leader, endpoint }: Facts): number {
+function worthOf({ name, state }: ClusterNode, { placement, sick, leader, endpoint }: ScaleFacts): number {
   const node = placement.nodes.find((one) => one.name === name)
   const reasons = [
     state === 'running' && !sick.includes(name),

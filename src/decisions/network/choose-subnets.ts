@@ -2,7 +2,7 @@ import { type RouteTable, tableOf } from './egress.ts'
 import type { Subnet } from './network-faults.ts'
 
 /** How machines in a subnet reach AWS: with public addresses, through a gateway such as NAT, or not without VPC endpoints. */
-type Access = 'public' | 'private' | 'isolated'
+type SubnetAccess = 'public' | 'private' | 'isolated'
 
 interface SubnetOptions {
   readonly servers: number
@@ -14,7 +14,7 @@ interface SubnetOptions {
 
 /** Subnets of one kind, one per zone, sorted by zone. */
 export interface SubnetChoice {
-  readonly access: Access
+  readonly access: SubnetAccess
   readonly subnets: readonly Subnet[]
 }
 
@@ -28,7 +28,7 @@ export function chooseSubnets(
   { servers, minZones, loadBalancer, inUse }: SubnetOptions,
 ): SubnetChoice {
   const isInUse = ({ id }: Subnet) => inUse.includes(id)
-  const order: Access[] =
+  const order: SubnetAccess[] =
     loadBalancer === 'internal' ? ['private', 'public', 'isolated'] : ['public', 'private', 'isolated']
   const kinds = order.map((access) => {
     const alike = subnets.filter((subnet) => accessOf(subnet, tables) === access)
@@ -48,7 +48,7 @@ export function chooseSubnets(
 const compare = (a: readonly number[], b: readonly number[]) =>
   a.map((value, at) => value - (b[at] ?? 0)).find((difference) => difference !== 0) ?? 0
 
-function accessOf(subnet: Subnet, tables: readonly RouteTable[]): Access {
+function accessOf(subnet: Subnet, tables: readonly RouteTable[]): SubnetAccess {
   const egress = tableOf(subnet, tables)?.egress
   if (!egress) return 'isolated'
   if (!egress.startsWith('igw-')) return 'private'

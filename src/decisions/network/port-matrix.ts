@@ -1,11 +1,11 @@
 /** Where a connection comes from: any node of the cluster, or its NLB. */
-type Peer = 'nodes' | 'balancer'
+type PortPeer = 'nodes' | 'balancer'
 
 export interface IngressRule {
   readonly protocol: 'tcp' | 'udp' | 'icmp'
   /** First and last port; for ICMP the type and code. */
   readonly ports: readonly [number, number]
-  readonly from: Peer
+  readonly from: PortPeer
   readonly why: string
   /** On which nodes the port must be reachable, if something listens there. Absent for ports on which nothing of RKE2 and Cilium listens by TCP. */
   readonly needed?: Needed
@@ -14,14 +14,14 @@ export interface IngressRule {
 /** Every node needs some ports on servers; others are only used between nodes of a kind. */
 type Needed = 'on servers' | 'between servers' | 'between all'
 
-const tcp = (port: number, from: Peer, why: string, needed?: Needed): IngressRule => ({
+const tcp = (port: number, from: PortPeer, why: string, needed?: Needed): IngressRule => ({
   protocol: 'tcp',
   ports: [port, port],
   from,
   why,
   ...(needed ? { needed } : {}),
 })
-const udp = (port: number, from: Peer, why: string): IngressRule => ({
+const udp = (port: number, from: PortPeer, why: string): IngressRule => ({
   protocol: 'udp',
   ports: [port, port],
   from,

@@ -8,9 +8,9 @@ import { isObject, type YamlObject } from '../values/yaml-object.ts'
 // Since v1.34, RKE2 no longer sets the label node-role.kubernetes.io/master.
 const LAST_WITH_MASTER = 33
 
-type Labels = Readonly<Record<string, string>>
+type NodeLabels = Readonly<Record<string, string>>
 
-const labelsOf = (texts: readonly string[]): Labels =>
+const labelsOf = (texts: readonly string[]): NodeLabels =>
   Object.fromEntries(texts.map((text) => text.split(/=(.*)/s).slice(0, 2)))
 
 /** Labels that depend on the machine. */
@@ -18,7 +18,7 @@ const UNKNOWN =
   /^((beta\.)?kubernetes\.io\/(arch|hostname)|beta\.kubernetes\.io\/instance-type|(node|topology|failure-domain\.beta)\.kubernetes\.io\/.*)$/
 
 /** The labels of each kind of node in a new cluster. */
-function kindsOfNodes(spec: ClusterSpec, version: string): Labels[] {
+function kindsOfNodes(spec: ClusterSpec, version: string): NodeLabels[] {
   const all = { 'kubernetes.io/os': 'linux', 'beta.kubernetes.io/os': 'linux' }
   const { minor = 0 } = numbersOf(version)
   const role = (...names: string[]) =>
@@ -37,7 +37,7 @@ function kindsOfNodes(spec: ClusterSpec, version: string): Labels[] {
   ]
 }
 
-const missingLabels = (selector: YamlObject, labels: Labels): string[] =>
+const missingLabels = (selector: YamlObject, labels: NodeLabels): string[] =>
   Object.entries(selector).flatMap(([key, value]) =>
     UNKNOWN.test(key) || labels[key] === String(value) ? [] : `${key}=${value}`,
   )

@@ -5,7 +5,7 @@ import { objectsIn } from '../settings/manifests.ts'
 import type { ClusterSpec } from '../settings/spec.ts'
 import { isObject } from '../values/yaml-object.ts'
 
-interface Listener {
+interface PortListener {
   readonly port: number
   readonly why: string
 }
@@ -31,7 +31,7 @@ export function closedPorts(
 // The metrics ports of these components, which listen only on loopback by default.
 const CONTROL_PLANE = { 'kube-controller-manager-arg': 10_257, 'kube-scheduler-arg': 10_259 }
 
-function settingListeners(servers: ReturnType<typeof mergeSettings>): Listener[] {
+function settingListeners(servers: ReturnType<typeof mergeSettings>): PortListener[] {
   return [
     ...(String(servers['etcd-expose-metrics']) === 'true'
       ? [{ port: 2381, why: '"etcd-expose-metrics"' }]
@@ -44,7 +44,7 @@ function settingListeners(servers: ReturnType<typeof mergeSettings>): Listener[]
   ]
 }
 
-function manifestListeners({ manifests }: Pick<ClusterSpec, 'manifests'>): Listener[] {
+function manifestListeners({ manifests }: Pick<ClusterSpec, 'manifests'>): PortListener[] {
   return objectsIn(manifests).flatMap((object) => {
     const name = String(at(object, 'metadata.name'))
     if (object['kind'] === 'HelmChart' && EXPORTERS.test(String(at(object, 'spec.chart'))))

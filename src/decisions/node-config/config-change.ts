@@ -34,7 +34,7 @@ function additions(before: Rke2Settings, after: Rke2Settings): ConfigChange {
   return { keys: added.map(([key]) => key), values: Object.fromEntries(added) }
 }
 
-interface Target {
+interface ConfigTarget {
   /** Exact versions. */
   readonly from: string
   readonly to: string
@@ -46,7 +46,7 @@ interface Target {
 export function configChanges(
   formers: readonly ClusterSpec[],
   spec: ClusterSpec,
-  { from, to, names }: Target,
+  { from, to, names }: ConfigTarget,
 ): Readonly<Record<'server' | 'agent', ConfigChange>> {
   const group = { labels: [], taints: [] }
   const server = (settings: ClusterSpec, rke2Version: string) =>

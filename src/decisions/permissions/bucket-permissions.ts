@@ -1,5 +1,5 @@
 import { BUCKET_FOLDER, BUCKET_PREFIX } from '../state/bucket-name.ts'
-import { anywhere, type Condition, on, type Permission, remove, sweep, TAGGED } from './permission.ts'
+import { anywhere, type IamCondition, on, type Permission, remove, sweep, TAGGED } from './permission.ts'
 
 const images = ['images'] as const
 const imagesAndRemove = [...images, ...remove] as const
@@ -8,7 +8,7 @@ const imagesAndRemove = [...images, ...remove] as const
 const BUCKET = `s3:::${BUCKET_PREFIX}*-an`
 const OBJECTS = `${BUCKET}/${BUCKET_FOLDER}/*`
 // biome-ignore lint/suspicious/noTemplateCurlyInString: a policy variable
-export const OWN_ACCOUNT: Condition = { StringEquals: { 's3:ResourceAccount': '${aws:PrincipalAccount}' } }
+export const OWN_ACCOUNT: IamCondition = { StringEquals: { 's3:ResourceAccount': '${aws:PrincipalAccount}' } }
 
 const onOwn = (resource: string, roles: Permission['roles'], why: string, ...actions: string[]) =>
   on(resource, roles, why, actions, OWN_ACCOUNT)

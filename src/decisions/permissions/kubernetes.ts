@@ -2,9 +2,9 @@ import { controllerTag, kubernetesTag, tagKeys } from '../state/tags.ts'
 import {
   ANY_BALANCER,
   anywhere,
-  type Condition,
   ec2,
   elbv2,
+  type IamCondition,
   on,
   type Permission,
   TARGET_GROUP,
@@ -14,7 +14,7 @@ const kubernetes = ['kubernetes'] as const
 
 // Placeholder for the cluster's name. It is part of a tag key, where IAM does not support wildcards.
 const CLUSTER = 'CLUSTER'
-const resourceTag = ({ key, value }: { key: string; value: string }): Condition => ({
+const resourceTag = ({ key, value }: { key: string; value: string }): IamCondition => ({
   StringEquals: { [`aws:ResourceTag/${key}`]: value },
 })
 const OWNED = resourceTag(kubernetesTag(CLUSTER))

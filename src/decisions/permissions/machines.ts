@@ -2,9 +2,9 @@ import { tagKeys } from '../state/tags.ts'
 import {
   all,
   anywhere,
-  type Condition,
   deploy,
   ec2,
+  type IamCondition,
   keepAndRemove,
   OURS,
   OWN_TAG_KEYS,
@@ -18,7 +18,7 @@ import {
 } from './permission.ts'
 
 /** Limits ModifyInstanceAttribute, which could also replace an instance's user data, which runs as root. AWS's examples spell these names in two ways. */
-const onlyAttributes = (...attributes: string[]): Condition => ({
+const onlyAttributes = (...attributes: string[]): IamCondition => ({
   ...OURS,
   StringEqualsIgnoreCase: { 'ec2:Attribute': attributes },
 })

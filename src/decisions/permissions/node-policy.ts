@@ -10,7 +10,7 @@ import type { ClusterSpec } from '../settings/spec.ts'
 import { names } from '../state/names.ts'
 import type { Role } from '../state/nodes.ts'
 import { LIFETIME_KEYS, tagKeys } from '../state/tags.ts'
-import { allow, type Place } from './permission.ts'
+import { type ArnScope, allow } from './permission.ts'
 import type { SimulatedRequest } from './simulation.ts'
 import { volumeStatements } from './volume-policy.ts'
 
@@ -47,18 +47,18 @@ export const channelRequests: readonly SimulatedRequest[] = [
   onAnything('ec2messages:GetMessages', 'ec2messages:SendReply'),
 ]
 
-const arnOf = (parameter: string, { partition, region, account }: Place) =>
+const arnOf = (parameter: string, { partition, region, account }: ArnScope) =>
   `arn:${partition}:ssm:${region}:${account}:parameter/${parameter.replace(/^\//, '')}`
 
 /** What servers need for their cluster's parameters: they store the kubeconfig, and tag it in the same call. */
-export const parameterRequest = (place: Place): SimulatedRequest => ({
+export const parameterRequest = (place: ArnScope): SimulatedRequest => ({
   actions: ['ssm:GetParameter', 'ssm:PutParameter', 'ssm:AddTagsToResource'],
   resources: [arnOf(names.kubeconfig(place.cluster), place)],
   context: {},
 })
 
 /** What no node should be allowed: to read the kubeconfig of another cluster. */
-export const foreignRequest = (place: Place): SimulatedRequest => ({
+export const foreignRequest = (place: ArnScope): SimulatedRequest => ({
   actions: ['ssm:GetParameter'],
   resources: [arnOf(names.kubeconfig(`other-than-${place.cluster}`), place)],
   context: {},
@@ -104,7 +104,7 @@ export function nodeRights(needs: NodeNeeds, role: Role = 'server'): string {
  * @param formers settings that nodes may still have, until RKE2 restarts
  */
 export function nodePolicy(
-  place: Place,
+  place: ArnScope,
   needs: NodeNeeds = {},
   role: Role = 'server',
   formers: readonly NodeNeeds[] = [],
@@ -127,14 +127,14 @@ export function nodePolicy(
 }
 
 /** Releases up to 2db64cd4 replace these by their Sid. */
-function backupStatements({ cluster, partition }: Place, { backupTo }: NodeNeeds): object[] {
+function backupStatements({ cluster, partition }: ArnScope, { backupTo }: NodeNeeds): object[] {
   const { bucket, key: folder = '' } = backupFolder(backupTo, cluster) ?? {}
   const statements = bucket ? snapshotStatements({ bucket, folder }, partition) : []
   return statements.map((one, at) => ({ Sid: `Backup${at}`, ...one }))
 }
 
 /** The ARNs of the parameters that a role reads. The machines of an nginx balancer have the agents' role. */
-function readable(place: Place, { balancer, tailscaleKey }: NodeNeeds, role: Role): string[] {
+function readable(place: ArnScope, { balancer, tailscaleKey }: NodeNeeds, role: Role): string[] {
   const { cluster } = place
   const ofAgents = [
     names.agentToken(cluster),
@@ -148,11 +148,11 @@ function readable(place: Place, { balancer, tailscaleKey }: NodeNeeds, role: Rol
   ].map((name) => arnOf(name, place))
 }
 
-const writable = (place: Place) =>
+const writable = (place: ArnScope) =>
   [names.kubeconfig(place.cluster), names.balancerIdentity(place.cluster)].map((name) => arnOf(name, place))
 
 /** The sweep trusts the tags of any resource, so a server may neither set a time nor name another cluster. */
-const writeStatements = (place: Place): object[] => [
+const writeStatements = (place: ArnScope): object[] => [
   allow('ssm:PutParameter', writable(place)),
   allow('ssm:AddTagsToResource', writable(place), {
     'ForAllValues:StringNotEqualsIgnoreCase': { 'aws:TagKeys': LIFETIME_KEYS },
@@ -164,7 +164,7 @@ const writeStatements = (place: Place): object[] => [
  * Allows `kms-key` only through Parameter Store, and only for the role's own parameters. A standard parameter needs kms:Encrypt, an advanced
  * one kms:GenerateDataKey (Systems Manager user guide, "AWS KMS encryption for Parameter Store SecureString parameters").
  */
-export function keyStatements(place: Place, needs: NodeNeeds, role: Role): object[] {
+export function keyStatements(place: ArnScope, needs: NodeNeeds, role: Role): object[] {
   const { kmsKey } = needs
   if (!kmsKey) return []
   const forParameters = (actions: string[], arns: string[]) =>
@@ -181,7 +181,7 @@ export function keyStatements(place: Place, needs: NodeNeeds, role: Role): objec
 }
 
 /** What servers need of `kms-key`. */
-export const keyRequest = (place: Place, kmsKey: string): SimulatedRequest => ({
+export const keyRequest = (place: ArnScope, kmsKey: string): SimulatedRequest => ({
   actions: ['kms:Decrypt', 'kms:Encrypt', 'kms:GenerateDataKey'],
   resources: [kmsKey],
   context: {

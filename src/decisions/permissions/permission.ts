@@ -25,7 +25,7 @@ export const POLICY_ROLES = [
 export type PolicyRole = (typeof POLICY_ROLES)[number]
 
 /** Operator → key → values, as in a policy's `Condition`. */
-export type Condition = Readonly<Record<string, Readonly<Record<string, string | readonly string[]>>>>
+export type IamCondition = Readonly<Record<string, Readonly<Record<string, string | readonly string[]>>>>
 
 /** One IAM action on one kind of resource. */
 export interface Permission {
@@ -36,12 +36,12 @@ export interface Permission {
   readonly resource: string
   /** With the resource `*`: the resources that are left out, also without `arn:<partition>:`. */
   readonly except?: readonly string[]
-  readonly condition?: Condition
+  readonly condition?: IamCondition
   readonly why: string
 }
 
 /** Where a cluster is. */
-export interface Place {
+export interface ArnScope {
   readonly cluster: string
   readonly region: string
   readonly account: string
@@ -65,30 +65,33 @@ export const sweep = ['sweep'] as const
 export const network = ['network'] as const
 
 /** Limits an action to resources with our tag. */
-export const OURS: Condition = { Null: { [`aws:ResourceTag/${tagKeys.cluster}`]: 'false' } }
+export const OURS: IamCondition = { Null: { [`aws:ResourceTag/${tagKeys.cluster}`]: 'false' } }
 /** Resources can only be created with our tag and an expiry. */
-export const TAGGED: Condition = {
+export const TAGGED: IamCondition = {
   Null: { [`aws:RequestTag/${tagKeys.cluster}`]: 'false', [`aws:RequestTag/${tagKeys.expiresAt}`]: 'false' },
 }
-export const OURS_TAGGED: Condition = { Null: { ...OURS['Null'], ...TAGGED['Null'] } }
-export const tagsOnly = (service: string, ...actions: string[]): Condition => ({
+export const OURS_TAGGED: IamCondition = { Null: { ...OURS['Null'], ...TAGGED['Null'] } }
+export const tagsOnly = (service: string, ...actions: string[]): IamCondition => ({
   StringEquals: { [`${service}:CreateAction`]: actions },
 })
 /** Sets or deletes one tag. ForAllValues is also met by a request without keys, for which EC2 deletes all tags. */
-export const onlyTag = (key: string): Condition => ({
+export const onlyTag = (key: string): IamCondition => ({
   Null: { ...OURS['Null'], 'aws:TagKeys': 'false' },
   'ForAllValues:StringEquals': { 'aws:TagKeys': [key] },
 })
 export const OWN_TAG_KEYS = onlyTag(tagKeys.drill)
 const { expiresAt, heldBy, cancelledAt, leaving, servers, agents } = tagKeys
 /** What a later run changes: until when the cluster stays, and its size. */
-export const KEEP: Condition = {
+export const KEEP: IamCondition = {
   ...OURS,
   'ForAllValues:StringEquals': { 'aws:TagKeys': [expiresAt, heldBy, cancelledAt, leaving, servers, agents] },
 }
-export const MARK: Condition = { ...OURS, 'ForAllValues:StringEquals': { 'aws:TagKeys': [tagKeys.markedAt] } }
+export const MARK: IamCondition = {
+  ...OURS,
+  'ForAllValues:StringEquals': { 'aws:TagKeys': [tagKeys.markedAt] },
+}
 // ec2.amazonaws.com.cn is EC2's service name in China.
-export const TO_EC2: Condition = {
+export const TO_EC2: IamCondition = {
   StringEquals: { 'iam:PassedToService': ['ec2.amazonaws.com', 'ec2.amazonaws.com.cn'] },
 }
 
@@ -115,6 +118,6 @@ export const on = (
   roles: Permission['roles'],
   why: string,
   actions: readonly string[],
-  condition?: Condition,
+  condition?: IamCondition,
 ): Permission[] =>
   actions.map((action) => ({ action, roles, resource, why, ...(condition && { condition }) }))

@@ -1,6 +1,6 @@
 import type { Permission, PolicyRole } from './permission.ts'
 
-interface Statement {
+interface RoleStatement {
   Effect: 'Allow'
   Action: string[]
   Resource: string[]
@@ -29,8 +29,8 @@ export function statementsOf(
   permissions: readonly Permission[],
   role: PolicyRole,
   partition = 'aws',
-): Statement[] {
-  const statements = new Map<string, Statement>()
+): RoleStatement[] {
+  const statements = new Map<string, RoleStatement>()
   for (const { action, roles, resource, except, condition } of permissions) {
     if (except || !roles.includes(role)) continue
     const key = JSON.stringify([resource, condition])
@@ -47,8 +47,8 @@ export function statementsOf(
 }
 
 /** Merges statements that only differ in their resources. */
-function mergeResources(statements: readonly Statement[]): Statement[] {
-  const all = new Map<string, Statement>()
+function mergeResources(statements: readonly RoleStatement[]): RoleStatement[] {
+  const all = new Map<string, RoleStatement>()
   for (const { Resource, ...rest } of statements) {
     const key = JSON.stringify(rest)
     all.set(key, { ...rest, Resource: [...(all.get(key)?.Resource ?? []), ...Resource] })
@@ -57,8 +57,8 @@ function mergeResources(statements: readonly Statement[]): Statement[] {
 }
 
 /** Merges statements with the same condition, if no action gains a resource that it could be used on. */
-function mergeStatements(statements: readonly Statement[]): Statement[] {
-  const all: Statement[] = []
+function mergeStatements(statements: readonly RoleStatement[]): RoleStatement[] {
+  const all: RoleStatement[] = []
   for (const one of statements) {
     const at = all.findIndex((other) => canMerge(one, other, statements))
     const other = all[at]
@@ -68,16 +68,19 @@ function mergeStatements(statements: readonly Statement[]): Statement[] {
   return all
 }
 
-const combineStatements = ({ Action, Resource, ...rest }: Statement, more: Statement): Statement => ({
+const combineStatements = (
+  { Action, Resource, ...rest }: RoleStatement,
+  more: RoleStatement,
+): RoleStatement => ({
   ...rest,
   Action: [...new Set([...Action, ...more.Action])],
   Resource: [...new Set([...Resource, ...more.Resource])],
 })
 
-function canMerge(one: Statement, other: Statement, all: readonly Statement[]): boolean {
+function canMerge(one: RoleStatement, other: RoleStatement, all: readonly RoleStatement[]): boolean {
   if (JSON.stringify(one.Condition) !== JSON.stringify(other.Condition)) return false
   if (one.Resource.includes('*') !== other.Resource.includes('*')) return false
-  const gainsNothing = ({ Action, Resource: own }: Statement, { Resource }: Statement) =>
+  const gainsNothing = ({ Action, Resource: own }: RoleStatement, { Resource }: RoleStatement) =>
     Action.every((action) =>
       Resource.every((resource) => own.includes(resource) || !appliesTo(action, resource, all)),
     )
@@ -92,7 +95,7 @@ const MANY_TYPES = /Tags|^ec2:(RunInstances|AssociateRouteTable)$|^s3:/
 const ON_INSTANCES = ['ssm:SendCommand', 'ssm:StartSession']
 
 /** Whether an action could be used on a resource: if it is granted on any resource of that type, or supports many types. */
-function appliesTo(action: string, resource: string, all: readonly Statement[]): boolean {
+function appliesTo(action: string, resource: string, all: readonly RoleStatement[]): boolean {
   const type = typeOf(resource)
   if (ON_INSTANCES.includes(action)) return /^ssm:(document|managed-instance)$|^ec2:(instance|\*)$/.test(type)
   if (action.split(':')[0] !== type.split(':')[0]) return false

@@ -1,5 +1,5 @@
 import { OWN_PATH } from '../state/names.ts'
-import { anywhere, type Condition, deploy, ec2, OURS, on, type Permission } from './permission.ts'
+import { anywhere, deploy, ec2, type IamCondition, OURS, on, type Permission } from './permission.ts'
 
 // A deployment gives the next steps of its job access to the API.
 const reach = ['deploy', 'access'] as const
@@ -8,10 +8,10 @@ const access = ['access'] as const
 const DOCUMENT = 'ssm:*::document/AWS-StartPortForwardingSession'
 // Without this condition, a session without a document would open a shell (Session Manager user guide). A deployment can run scripts on
 // its machines anyway, and its policy has almost reached the size limit.
-const NAMED_DOCUMENT: Condition = { BoolIfExists: { 'ssm:SessionDocumentAccessCheck': 'true' } }
+const NAMED_DOCUMENT: IamCondition = { BoolIfExists: { 'ssm:SessionDocumentAccessCheck': 'true' } }
 // The service tags each session with the user id that started it; for a role, with its id and the session name.
 // biome-ignore lint/suspicious/noTemplateCurlyInString: IAM fills it in.
-const OWN: Condition = { StringLike: { 'ssm:resourceTag/aws:ssmmessages:session-id': '${aws:userid}' } }
+const OWN: IamCondition = { StringLike: { 'ssm:resourceTag/aws:ssmmessages:session-id': '${aws:userid}' } }
 
 const forApi = 'start a session to the API of a cluster'
 const noShell = 'only allows port forwarding, no shell'

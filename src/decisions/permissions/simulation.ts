@@ -3,7 +3,7 @@ import { names, OWN_PATH } from '../state/names.ts'
 import type { Tags } from '../state/tags.ts'
 import { iamRegion } from '../values/partitions.ts'
 import { permissions } from './all-permissions.ts'
-import { OWN_ROLE, type Permission, type Place, type PolicyRole } from './permission.ts'
+import { type ArnScope, OWN_ROLE, type Permission, type PolicyRole } from './permission.ts'
 import { statementsOf } from './role-policy.ts'
 
 /** A request for IAM's policy simulator: are these actions allowed on these resources, with this context? */
@@ -15,7 +15,7 @@ export interface SimulatedRequest {
   readonly context: Readonly<Record<string, readonly string[]>>
 }
 
-interface RunPlace extends Place {
+interface RunPlace extends ArnScope {
   /** IAM path of the nodes' role, if one is created. */
   readonly iamPath: string
   /** The tags in each request that creates a resource. */

@@ -1,6 +1,6 @@
 import { tagKeys } from '../state/tags.ts'
 import { EBS_KEY_USES } from './ebs-key.ts'
-import { allow, type Place } from './permission.ts'
+import { type ArnScope, allow } from './permission.ts'
 import type { SimulatedRequest } from './simulation.ts'
 
 const READS = [
@@ -19,7 +19,7 @@ const ofCluster = (kind: 'RequestTag' | 'ResourceTag', cluster: string) => ({
  * What the EBS CSI driver needs on the nodes’ role: for volumes of this cluster only, and not for snapshots, which would outlive it
  * (kubernetes-sigs/aws-ebs-csi-driver, docs/AmazonEBSCSIDriverEKSClusterScopedPolicy.json).
  */
-export function volumeStatements({ cluster, partition }: Pick<Place, 'cluster' | 'partition'>): object[] {
+export function volumeStatements({ cluster, partition }: Pick<ArnScope, 'cluster' | 'partition'>): object[] {
   const any = (type: string) => `arn:${partition}:ec2:*:*:${type}/*`
   return [
     allow(READS, '*'),
@@ -38,7 +38,7 @@ export function volumeStatements({ cluster, partition }: Pick<Place, 'cluster' |
 }
 
 /** Requests that the policy allows, to check the user’s own role. They carry the tags on which AWS’s own policy for the driver depends. */
-export function volumeRequests({ cluster, region, account, partition }: Place): SimulatedRequest[] {
+export function volumeRequests({ cluster, region, account, partition }: ArnScope): SimulatedRequest[] {
   const one = (type: string) => `arn:${partition}:ec2:${region}:${account}:${type}/*`
   const tags = (...kinds: string[]) =>
     Object.fromEntries(

@@ -1,18 +1,25 @@
 import { pluralize } from '../../runtime/pluralize.ts'
-import { type Budget, isEvicted, isUnmanaged, nodeNamed, type Placement, type Pod } from './placement.ts'
+import {
+  type DisruptionBudget,
+  isEvicted,
+  isUnmanaged,
+  nodeNamed,
+  type Placement,
+  type ScheduledPod,
+} from './placement.ts'
 import { type Mismatch, reschedule } from './reschedule.ts'
 import { matchesLabels } from './selectors.ts'
 
 /** `failing`: its last ready pods would be evicted, while another one does not start. */
-export type Cause = Mismatch | 'unmanaged' | 'failing' | 'budget'
+export type EvictionCause = Mismatch | 'unmanaged' | 'failing' | 'budget'
 
 /** Why a drain would harm a workload, or never end. */
-export interface Obstacle {
+export interface EvictionObstacle {
   readonly workload: string
   readonly isSystem: boolean
-  readonly cause: Cause
+  readonly cause: EvictionCause
   /** The pods that would not be ready again; none for a budget. */
-  readonly pods: readonly Pod[]
+  readonly pods: readonly ScheduledPod[]
   /** A sentence that names the workload. */
   readonly text: string
 }
@@ -24,14 +31,14 @@ export interface Obstacle {
 export function findObstacles(
   placement: Placement,
   leaving: readonly string[],
-  mayStay: (pod: Pod) => boolean = () => false,
-): Obstacle[] {
+  mayStay: (pod: ScheduledPod) => boolean = () => false,
+): EvictionObstacle[] {
   const drained = leaving.filter((name) => nodeNamed(placement, name).ready)
   const evicted = placement.pods.filter((pod) => drained.includes(pod.node) && isEvicted(pod))
   const moving = evicted.filter((pod) => !isUnmanaged(pod) && !mayStay(pod))
   const unplaced = reschedule(placement, moving, leaving)
   const failures = failuresOfLast(placement, moving)
-  const obstacles = new Map<string, Obstacle>()
+  const obstacles = new Map<string, EvictionObstacle>()
   for (const pod of evicted) {
     const { workload } = pod
     const failure = failures.get(workload)
@@ -51,7 +58,11 @@ export function findObstacles(
   return [...obstacles.values(), ...blockingBudgets(placement, evicted, unplaced)]
 }
 
-function explain(cause: Exclude<Cause, 'budget'>, pods: readonly Pod[], failure = ''): string {
+function explain(
+  cause: Exclude<EvictionCause, 'budget'>,
+  pods: readonly ScheduledPod[],
+  failure = '',
+): string {
   const claims = [...new Set(pods.flatMap((pod) => pod.claims))].slice(0, 3)
   return {
     volume: `needs ${claims.join(', ')}, which no other node can mount`,
@@ -67,7 +78,7 @@ function explain(cause: Exclude<Cause, 'budget'>, pods: readonly Pod[], failure 
 }
 
 /** By workload, why a pod of it does not start, if all of its ready pods are moving: their replacements would probably fail too. */
-function failuresOfLast({ pods }: Placement, moving: readonly Pod[]): Map<string, string> {
+function failuresOfLast({ pods }: Placement, moving: readonly ScheduledPod[]): Map<string, string> {
   const moves = new Set(moving)
   const lastOnes = new Set(moving.filter(({ ready, ends }) => ready && !ends).map(({ workload }) => workload))
   for (const pod of pods) if (pod.ready && !moves.has(pod)) lastOnes.delete(pod.workload)
@@ -81,10 +92,10 @@ function failuresOfLast({ pods }: Placement, moving: readonly Pod[]): Map<string
 /** The budgets that would not let the last of these pods go, however long a drain waits. */
 function blockingBudgets(
   { budgets, pods }: Placement,
-  evicted: readonly Pod[],
-  unplaced: ReadonlyMap<Pod, Mismatch>,
-): Obstacle[] {
-  const covers = ({ namespace, selector }: Budget, pod: Pod) =>
+  evicted: readonly ScheduledPod[],
+  unplaced: ReadonlyMap<ScheduledPod, Mismatch>,
+): EvictionObstacle[] {
+  const covers = ({ namespace, selector }: DisruptionBudget, pod: ScheduledPod) =>
     pod.namespace === namespace && matchesLabels(pod.labels, selector)
   return budgets.flatMap((budget) => {
     const guarded = evicted.find((pod) => pod.ready && covers(budget, pod))
@@ -108,7 +119,7 @@ function blockingBudgets(
 }
 
 /** How many ready pods a budget needs. Follows getExpectedPodCount of Kubernetes' disruption controller, which rounds percentages up. */
-function neededBy({ minAvailable = 0, maxUnavailable }: Budget, expected: number): number {
+function neededBy({ minAvailable = 0, maxUnavailable }: DisruptionBudget, expected: number): number {
   const count = (value: number | string) =>
     typeof value === 'number' ? value : Math.ceil((Number.parseInt(value, 10) * expected) / 100)
   return maxUnavailable === undefined ? count(minAvailable) : Math.max(0, expected - count(maxUnavailable))

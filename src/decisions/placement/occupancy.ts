@@ -1,8 +1,8 @@
-import type { KubeNode, Pod, PodTerm } from './placement.ts'
+import type { KubeNode, PodTerm, ScheduledPod } from './placement.ts'
 import { selectsPod } from './selectors.ts'
 
 export interface Placed {
-  readonly pod: Pod
+  readonly pod: ScheduledPod
   readonly node: KubeNode
 }
 
@@ -12,7 +12,7 @@ export type Rival = Placed & { readonly key: string }
 const HOSTNAME = 'kubernetes.io/hostname'
 const ANY_LABEL = ''
 
-const labelsOf = ({ labels }: Pod): string[] => [
+const labelsOf = ({ labels }: ScheduledPod): string[] => [
   ANY_LABEL,
   ...Object.entries(labels).map((pair) => pair.join('=')),
 ]
@@ -40,7 +40,7 @@ export function createOccupancy() {
   const byAvoidedLabel = new Map<string, (Placed & { term: PodTerm })[]>()
   const requested = new Map<KubeNode, Record<string, number>>()
 
-  function place(pod: Pod, node: KubeNode): void {
+  function place(pod: ScheduledPod, node: KubeNode): void {
     const placed = { pod, node }
     for (const label of labelsOf(pod)) addTo(byLabel, label, placed)
     for (const port of pod.hostPorts) addTo(byPort, port, placed)
@@ -51,11 +51,11 @@ export function createOccupancy() {
     requested.set(node, sums)
   }
 
-  const selectedBy = (pod: Pod, term: PodTerm): Placed[] =>
+  const selectedBy = (pod: ScheduledPod, term: PodTerm): Placed[] =>
     (byLabel.get(labelOf(term)) ?? []).filter((one) => selectsPod(pod, term, one.pod))
 
   /** Anti-affinity works in both directions. */
-  const rivalsOf = (pod: Pod): Rival[] => [
+  const rivalsOf = (pod: ScheduledPod): Rival[] => [
     ...pod.antiAffinity.flatMap((term) =>
       selectedBy(pod, term).map((one) => ({ ...one, key: term.topologyKey })),
     ),

@@ -90,9 +90,9 @@ export type KubeNode = z.output<typeof node> & {
   /** Its machine is not launched yet, so its size and the labels that Kubernetes sets are unknown. */
   readonly isPlanned?: boolean
 }
-export type Pod = z.output<typeof pod>
+export type ScheduledPod = z.output<typeof pod>
 export type Volume = z.output<typeof volume>
-export type Budget = z.output<typeof budget>
+export type DisruptionBudget = z.output<typeof budget>
 export type Taint = z.output<typeof taint>
 export type Requirement = z.output<typeof requirement>
 export type LabelSelector = z.output<typeof labelSelector>
@@ -105,15 +105,15 @@ export const UNKNOWN_PLACEMENT: Placement = { nodes: [], pods: [], volumes: [], 
 /** A label of the Nodes that a drain of ours has cordoned. */
 export const CORDON_MARK = 'rke2-action/cordoned'
 
-const isOfKind = ({ workload }: Pod, kind: string) => workload.startsWith(`${kind} `)
+const isOfKind = ({ workload }: ScheduledPod, kind: string) => workload.startsWith(`${kind} `)
 
-export const isStatic = (one: Pod): boolean => isOfKind(one, 'Node')
+export const isStatic = (one: ScheduledPod): boolean => isOfKind(one, 'Node')
 
 /** Whether nothing starts it again after an eviction. */
-export const isUnmanaged = (one: Pod): boolean => isOfKind(one, 'Pod')
+export const isUnmanaged = (one: ScheduledPod): boolean => isOfKind(one, 'Pod')
 
 /** Whether a drain evicts it. */
-export const isEvicted = (one: Pod): boolean => !isStatic(one) && !isOfKind(one, 'DaemonSet')
+export const isEvicted = (one: ScheduledPod): boolean => !isStatic(one) && !isOfKind(one, 'DaemonSet')
 
 /** The Node of a machine. One that is not registered is not Ready. */
 export const nodeNamed = ({ nodes }: Placement, name: string): KubeNode =>

@@ -1,16 +1,19 @@
-import { isStatic, type Placement, type Pod } from './placement.ts'
+import { isStatic, type Placement, type ScheduledPod } from './placement.ts'
 
 /** How many pods are ready, by workload. */
 export type ReadyWorkloads = ReadonlyMap<string, number>
 
-function countByWorkload(pods: readonly Pod[]): Map<string, number> {
+function countByWorkload(pods: readonly ScheduledPod[]): Map<string, number> {
   const counts = new Map<string, number>()
   for (const { workload } of pods) counts.set(workload, (counts.get(workload) ?? 0) + 1)
   return counts
 }
 
 /** The workloads that are meant to run on, and have ready pods. @param without pods that don't count, as they will not come back */
-export function readyWorkloads({ nodes, pods }: Placement, without: readonly Pod[] = []): ReadyWorkloads {
+export function readyWorkloads(
+  { nodes, pods }: Placement,
+  without: readonly ScheduledPod[] = [],
+): ReadyWorkloads {
   const ready = new Set(nodes.filter((node) => node.ready).map(({ name }) => name))
   return countByWorkload(
     pods.filter(

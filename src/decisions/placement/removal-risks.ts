@@ -1,7 +1,7 @@
 import { agentGroups } from '../settings/agent-groups.ts'
 import type { ClusterSpec } from '../settings/spec.ts'
 import { volumeName, volumesOn } from './local-volumes.ts'
-import { type Cause, findObstacles, type Obstacle } from './obstacles.ts'
+import { type EvictionCause, type EvictionObstacle, findObstacles } from './obstacles.ts'
 import type { KubeNode, Placement } from './placement.ts'
 
 /** Harm that the removal of nodes would do. It needs the user's confirmation. */
@@ -14,7 +14,7 @@ export interface Risk {
 }
 
 /** A cause without a remedy does not block a removal: a workload with a replica on every remaining node keeps running, and so does Cilium's operator. */
-const REMEDIES: Readonly<Record<Cause, string | undefined>> = {
+const REMEDIES: Readonly<Record<EvictionCause, string | undefined>> = {
   volume: 'Keep a node that can mount the volume.',
   'no-node': 'Keep one more node, or repair or uncordon a remaining node.',
   selector: 'Add or keep an agent with the labels that the pods select.',
@@ -27,7 +27,7 @@ const REMEDIES: Readonly<Record<Cause, string | undefined>> = {
   unmanaged: undefined,
 }
 
-export const isRisky = ({ cause }: Obstacle): boolean => REMEDIES[cause] !== undefined
+export const isRisky = ({ cause }: EvictionObstacle): boolean => REMEDIES[cause] !== undefined
 
 export const volumeRisks = (placement: Placement, leaving: readonly string[]): Risk[] =>
   leaving.flatMap((name) =>

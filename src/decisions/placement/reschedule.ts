@@ -1,5 +1,5 @@
 import { createOccupancy, type Placed, type Rival } from './occupancy.ts'
-import type { KubeNode, Placement, Pod, PodTerm } from './placement.ts'
+import type { KubeNode, Placement, PodTerm, ScheduledPod } from './placement.ts'
 import { matchesNodeTerms, selectsNode, selectsPod, tolerates } from './selectors.ts'
 
 /** What rules out the last nodes for a pod. `replicas`: each of them has a pod of the same workload, which it may not run beside. */
@@ -12,9 +12,9 @@ export type Mismatch = 'volume' | 'no-node' | 'selector' | 'taint' | 'replicas' 
  */
 export function reschedule(
   { nodes, pods, volumes }: Placement,
-  moving: readonly Pod[],
+  moving: readonly ScheduledPod[],
   leaving: readonly string[],
-): Map<Pod, Mismatch> {
+): Map<ScheduledPod, Mismatch> {
   const staying = new Map(nodes.filter(({ name }) => !leaving.includes(name)).map((one) => [one.name, one]))
   const occupancy = createOccupancy()
   for (const pod of pods) {
@@ -23,7 +23,7 @@ export function reschedule(
   }
 
   const candidates = [...staying.values()]
-  const unplaced = new Map<Pod, Mismatch>()
+  const unplaced = new Map<ScheduledPod, Mismatch>()
   for (const pod of moving.toSorted(hardestFirst)) {
     const own = volumes.filter(({ claim }) => pod.claims.includes(claim))
     const rivals = occupancy.rivalsOf(pod)
@@ -35,7 +35,7 @@ export function reschedule(
       ['replicas', avoids(rivals.filter((rival) => rival.pod.workload === pod.workload))],
       ['affinity', avoids(rivals)],
       ...pod.affinity.map(
-        (term): Rule => ['affinity', attractedBy(pod, term, occupancy.selectedBy(pod, term))],
+        (term): PlacementRule => ['affinity', attractedBy(pod, term, occupancy.selectedBy(pod, term))],
       ),
       ['room', (node) => hasRoom(node, occupancy.requestedOn(node), pod)],
     ])
@@ -45,10 +45,10 @@ export function reschedule(
   return unplaced
 }
 
-type Rule = readonly [Mismatch, (node: KubeNode) => boolean]
+type PlacementRule = readonly [Mismatch, (node: KubeNode) => boolean]
 
 /** The first node that meets all rules, or the rule that leaves none. */
-function narrow(nodes: readonly KubeNode[], rules: readonly Rule[]): KubeNode | Mismatch {
+function narrow(nodes: readonly KubeNode[], rules: readonly PlacementRule[]): KubeNode | Mismatch {
   const first = nodes.find((node) => rules.every(([, isMet]) => isMet(node)))
   if (first) return first
   let left = nodes
@@ -61,7 +61,7 @@ function narrow(nodes: readonly KubeNode[], rules: readonly Rule[]): KubeNode | 
 }
 
 /** Large pods before small ones, and a pod after those that it has to be near. */
-const hardestFirst = (a: Pod, b: Pod): number =>
+const hardestFirst = (a: ScheduledPod, b: ScheduledPod): number =>
   a.affinity.length - b.affinity.length ||
   (b.requests['cpu'] ?? 0) - (a.requests['cpu'] ?? 0) ||
   (b.requests['memory'] ?? 0) - (a.requests['memory'] ?? 0)
@@ -70,7 +70,7 @@ const isTogether = (one: KubeNode, other: KubeNode, key: string): boolean =>
   one.labels[key] !== undefined && one.labels[key] === other.labels[key]
 
 /** Whether a node shares no topology with any of the rivals. */
-function avoids(rivals: readonly Rival[]): Rule[1] {
+function avoids(rivals: readonly Rival[]): PlacementRule[1] {
   const taken = new Map<string, Set<string | undefined>>()
   for (const { node, key } of rivals)
     taken.set(key, (taken.get(key) ?? new Set<string | undefined>()).add(node.labels[key]))
@@ -80,7 +80,7 @@ function avoids(rivals: readonly Rival[]): Rule[1] {
 }
 
 /** The first of several pods that want to be near each other may go anywhere. */
-function attractedBy(pod: Pod, term: PodTerm, partners: readonly Placed[]): Rule[1] {
+function attractedBy(pod: ScheduledPod, term: PodTerm, partners: readonly Placed[]): PlacementRule[1] {
   if (!partners.length) return () => selectsPod(pod, term, pod)
   return (node) => partners.some((one) => isTogether(node, one.node, term.topologyKey))
 }
@@ -91,7 +91,7 @@ const ROUNDING = 1e-6
 const hasRoom = (
   node: KubeNode,
   requested: Readonly<Record<string, number>> | undefined,
-  pod: Pod,
+  pod: ScheduledPod,
 ): boolean =>
   node.isPlanned ||
   Object.entries(pod.requests).every(

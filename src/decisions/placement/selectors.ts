@@ -1,4 +1,12 @@
-import type { KubeNode, LabelSelector, NodeTerm, Pod, PodTerm, Requirement, Taint } from './placement.ts'
+import type {
+  KubeNode,
+  LabelSelector,
+  NodeTerm,
+  PodTerm,
+  Requirement,
+  ScheduledPod,
+  Taint,
+} from './placement.ts'
 
 // Matches selectors in the same way as k8s.io/apimachinery/pkg/labels and k8s.io/component-helpers/scheduling/corev1.
 
@@ -41,13 +49,13 @@ export const matchesNodeTerms = (node: KubeNode, terms: readonly NodeTerm[]): bo
   )
 
 /** Whether a node meets a pod's node selector and required node affinity. */
-export const selectsNode = ({ nodeSelector, nodeTerms }: Pod, node: KubeNode): boolean =>
+export const selectsNode = ({ nodeSelector, nodeTerms }: ScheduledPod, node: KubeNode): boolean =>
   Object.entries(nodeSelector).every(([key, value]) =>
     nodeMeets(node, { key, operator: 'In', values: [value] }),
   ) && matchesNodeTerms(node, nodeTerms)
 
 /** Whether a term of `owner` selects `other`. The labels of namespaces are not read, so a selector for them stands for all. */
-export const selectsPod = (owner: Pod, term: PodTerm, other: Pod): boolean =>
+export const selectsPod = (owner: ScheduledPod, term: PodTerm, other: ScheduledPod): boolean =>
   (term.namespaceSelector !== undefined ||
     (term.namespaces.length
       ? term.namespaces.includes(other.namespace)
@@ -56,7 +64,7 @@ export const selectsPod = (owner: Pod, term: PodTerm, other: Pod): boolean =>
 
 export const CORDON: Taint = { key: 'node.kubernetes.io/unschedulable', value: '', effect: 'NoSchedule' }
 
-export const tolerates = ({ tolerations }: Pod, taint: Taint): boolean =>
+export const tolerates = ({ tolerations }: ScheduledPod, taint: Taint): boolean =>
   taint.effect === 'PreferNoSchedule' ||
   tolerations.some(
     ({ key, operator, value, effect }) =>

@@ -11,7 +11,7 @@ const etcdMember = z.object({
   /** Something accepts connections on its peer port. */
   listens: z.boolean(),
 })
-type Member = z.output<typeof etcdMember>
+type RecoveryMember = z.output<typeof etcdMember>
 
 const content = z.object({
   revision: z.int(),
@@ -41,12 +41,12 @@ export const serverData = z.object({
 })
 export type ServerData = z.output<typeof serverData>
 
-export type Inspected = ServerData & { readonly node: ClusterNode }
-export type Survivor = Inspected & { readonly data: z.output<typeof content> }
+export type InspectedServer = ServerData & { readonly node: ClusterNode }
+export type Survivor = InspectedServer & { readonly data: z.output<typeof content> }
 
 /** All that is known of the servers. */
-export interface Survey {
-  readonly inspected: readonly Inspected[]
+export interface RecoveryInspection {
+  readonly inspected: readonly InspectedServer[]
   /** Servers that are off or did not answer. `why` follows their name. */
   readonly unseen: readonly { readonly node: ClusterNode; readonly why: string }[]
   /** Instances outside the cluster that have the address of a member. */
@@ -61,10 +61,10 @@ export type RecoveryPlan = {
 } & (
   | { readonly reset: true; readonly source: Survivor }
   /** The source has a quorum, or is the only voter. */
-  | { readonly reset: false; readonly source: Inspected }
+  | { readonly reset: false; readonly source: InspectedServer }
 )
 
-interface Refusal {
+interface RecoveryRefusal {
   readonly error: string
   readonly hint: string
 }
@@ -74,10 +74,10 @@ export const COPIES = '/var/lib/rancher/rke2/before-recover/revision-'
 /** The directory on a server with the copy of its data. */
 export const copyOf = ({ data }: Pick<Survivor, 'data'>): string => `${COPIES}${data.revision}`
 
-const nameOf = ({ name, address }: Member) => nodeOfMember(name) || address
-const isOn = (node: ClusterNode, member: Member) =>
+const nameOf = ({ name, address }: RecoveryMember) => nodeOfMember(name) || address
+const isOn = (node: ClusterNode, member: RecoveryMember) =>
   member.address === node.privateIp || nameOf(member) === node.name
-const hasData = (server: Inspected): server is Survivor => server.data !== null
+const hasData = (server: InspectedServer): server is Survivor => server.data !== null
 // etcd panics if a reset leaves no voter (etcd-io/etcd#13848).
 const canReset = (server: Survivor) =>
   !server.removed && votersOf(server.members).some((member) => isOn(server.node, member))
@@ -86,7 +86,7 @@ const canReset = (server: Survivor) =>
  * Decides from which server a cluster continues. Members are given up only if no majority of them can come back, and only when the data of
  * all others are known. It needs no record of earlier runs: the server that was reset still has the newest data, and its etcd has no other member.
  */
-export function recoveryPlan(survey: Survey): RecoveryPlan | Refusal {
+export function recoveryPlan(survey: RecoveryInspection): RecoveryPlan | RecoveryRefusal {
   const healthy = survey.inspected.find((server) => server.healthy)
   if (healthy) return planWithoutReset(healthy, survey)
   const survivors = survey.inspected
@@ -111,7 +111,7 @@ export function recoveryPlan(survey: Survey): RecoveryPlan | Refusal {
 }
 
 /** What is left of a recovery that was interrupted, if anything. */
-const planWithoutReset = (source: Inspected, { inspected }: Survey): RecoveryPlan => ({
+const planWithoutReset = (source: InspectedServer, { inspected }: RecoveryInspection): RecoveryPlan => ({
   reset: false,
   source,
   outdated: inspected
@@ -121,7 +121,7 @@ const planWithoutReset = (source: Inspected, { inspected }: Survey): RecoveryPla
 })
 
 /** Why a member may vote again; undefined if it is proven lost. */
-function signOfLife(member: Member, survey: Survey): string | undefined {
+function signOfLife(member: RecoveryMember, survey: RecoveryInspection): string | undefined {
   const server = survey.inspected.find(({ node, empty }) => !empty && isOn(node, member))
   if (server?.fault) return unreadable(server)
   if (server) return server.removed ? undefined : `${server.node.name} has its data`
@@ -130,19 +130,26 @@ function signOfLife(member: Member, survey: Survey): string | undefined {
 }
 
 /** The sign of life of a member whose machine is not in the cluster: it may only have lost its tags or its registration. */
-function signOfLifeOutside(member: Member, { inspected, unseen, untagged }: Survey): string | undefined {
+function signOfLifeOutside(
+  member: RecoveryMember,
+  { inspected, unseen, untagged }: RecoveryInspection,
+): string | undefined {
   if ([...inspected, ...unseen].some(({ node }) => node.privateIp === member.address)) return undefined
   const instance = untagged.find(({ address }) => address === member.address)
   if (instance) return `${instance.id} has the address of ${nameOf(member)}, but not the tags of this cluster`
   return member.listens ? `etcd on ${nameOf(member)} still responds at ${member.address}` : undefined
 }
 
-const unreadable = ({ node, fault }: Inspected) => `${node.name} has data that can’t be read (${fault})`
+const unreadable = ({ node, fault }: InspectedServer) => `${node.name} has data that can’t be read (${fault})`
 
-const uninspectedServers = ({ inspected, unseen }: Survey) =>
+const uninspectedServers = ({ inspected, unseen }: RecoveryInspection) =>
   [...unseen, ...inspected.filter(({ fault }) => fault)].map(({ node }) => node)
 
-const restorableQuorumRefusal = (left: readonly string[], voters: number, survey: Survey): Refusal => ({
+const restorableQuorumRefusal = (
+  left: readonly string[],
+  voters: number,
+  survey: RecoveryInspection,
+): RecoveryRefusal => ({
   error: `nothing is reset, because the quorum can be restored with all data. It requires ${quorumOf(voters).needed} of ${voters} servers, and ${left.toSorted().join('; ')}`,
   hint: [
     ...startAdvice(survey),
@@ -152,7 +159,10 @@ const restorableQuorumRefusal = (left: readonly string[], voters: number, survey
 })
 
 /** Refuses while the data of any server is unknown. @param voters the source's voters; empty if there is no source */
-function unknownDataRefusal(voters: readonly Member[], survey: Survey): Refusal | undefined {
+function unknownDataRefusal(
+  voters: readonly RecoveryMember[],
+  survey: RecoveryInspection,
+): RecoveryRefusal | undefined {
   const doubts = [
     ...survey.unseen.map(({ node, why }) => `${node.name} ${why}`),
     ...survey.inspected.filter(({ fault }) => fault).map(unreadable),
@@ -170,7 +180,7 @@ function unknownDataRefusal(voters: readonly Member[], survey: Survey): Refusal 
   }
 }
 
-function startAdvice({ unseen }: Survey): string[] {
+function startAdvice({ unseen }: RecoveryInspection): string[] {
   const off = unseen.map(({ node }) => node).filter(({ state }) => state.startsWith('stop'))
   const ids = off.flatMap(({ instanceId }) => (instanceId.startsWith('i-') ? instanceId : []))
   const command = ids.length ? ` (aws ec2 start-instances --instance-ids ${ids.join(' ')})` : ''
@@ -180,7 +190,7 @@ function startAdvice({ unseen }: Survey): string[] {
 const restoreHint = () =>
   `An earlier recovery may have left a copy in ${COPIES}N. See docs/recover.md for how to put it back. To restore a backup, create a cluster with another name and ${settingOf('restore-from', 's3://BUCKET/FOLDER')}.`
 
-const noDataRefusal = (): Refusal => ({
+const noDataRefusal = (): RecoveryRefusal => ({
   error: 'no remaining server has the data of a voting etcd member',
   hint: restoreHint(),
 })

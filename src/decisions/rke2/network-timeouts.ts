@@ -3,7 +3,7 @@ import type { Rke2Settings } from './rke2-settings.ts'
 
 /** The links between nodes: one network, several sites, or links that are slow and may be down for a minute. */
 export const NETWORKS = ['lan', 'wan', 'edge'] as const
-export type Network = (typeof NETWORKS)[number]
+export type NetworkKind = (typeof NETWORKS)[number]
 
 /** Arguments of the programs that RKE2 starts, by the setting of RKE2 that has them. */
 type Arguments = Readonly<Record<string, Readonly<Record<string, string>>>>
@@ -43,7 +43,7 @@ const PATIENT: Arguments = {
   [CLOUD_CONTROLLER]: PATIENT_LEASE,
 }
 
-const PRESETS: Readonly<Record<Network, Arguments>> = {
+const PRESETS: Readonly<Record<NetworkKind, Arguments>> = {
   lan: {},
   wan: PATIENT,
   edge: {
@@ -64,7 +64,7 @@ const textsOf = (value: Rke2Settings[string] | undefined): string[] =>
 const nameOf = (argument: string) => argument.replace(/^--/, '').replace(/=.*$/s, '')
 
 /** Adds the timeouts for a network to a configuration of servers. An argument that it has already takes precedence. */
-export function withTimeouts(config: Rke2Settings, network: Network): Rke2Settings {
+export function withTimeouts(config: Rke2Settings, network: NetworkKind): Rke2Settings {
   const added = Object.entries(PRESETS[network]).map(([setting, preset]) => {
     const given = textsOf(config[setting])
     const names = new Set(given.map(nameOf))
@@ -80,7 +80,7 @@ export function withTimeouts(config: Rke2Settings, network: Network): Rke2Settin
  * Why the timeouts of a cluster can't work together, one line a reason. With `lan`, only faults that keep a program from starting count.
  * @param config the servers' configuration, without the timeouts for the network
  */
-export function timeoutFaults(config: Rke2Settings, network: Network): string[] {
+export function timeoutFaults(config: Rke2Settings, network: NetworkKind): string[] {
   const effective = withTimeouts(config, network)
   const argumentOf = (setting: string, name: string) => {
     const own = textsOf(effective[setting]).findLast((argument) => nameOf(argument) === name)

@@ -16,7 +16,7 @@ import {
 // The configuration travels in a command, which also needs room for the script.
 const MAX_BYTES = 8192
 
-interface Line {
+interface ConfigLine {
   readonly key: string
   readonly value: unknown
   /** `line 3: `, or empty if the settings are part of another file. */
@@ -29,7 +29,7 @@ export const rke2Scalar: ScalarReader = (source, [key]) => {
   return type === 'flag' || (type === 'number' && !/^0\d/.test(source)) ? goScalar(source) : source
 }
 
-function readLines(text: string): Line[] | { fault: string } {
+function readLines(text: string): ConfigLine[] | { fault: string } {
   if (Buffer.byteLength(text) > MAX_BYTES)
     return { fault: `has ${Buffer.byteLength(text)} bytes, but the limit is ${MAX_BYTES}: remove comments` }
   const read = yamlObject(text, rke2Scalar)

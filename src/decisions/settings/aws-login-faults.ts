@@ -2,10 +2,10 @@ import { type Registries, readRegistries } from '../rke2/registries.ts'
 import { mergeSettings, serverInput } from '../rke2/rke2-settings.ts'
 import { isAwsHost } from '../values/partitions.ts'
 import { hasCredentialProvider } from './credential-provider.ts'
-import type { Fault, Settings } from './settings.ts'
+import type { InputError, Settings } from './settings.ts'
 
 /** Settings of RKE2 for S3 and ECR that would only fail in its log, since nothing logs in there. */
-export function awsLoginFaults(settings: Partial<Settings>): Fault[] {
+export function awsLoginFaults(settings: Partial<Settings>): InputError[] {
   const {
     'rke2-config': rke2Config = {},
     'rke2-server-config': rke2ServerConfig = {},
@@ -47,7 +47,7 @@ const hostOf = (address: string) => address.replace(/^https?:\/\//, '').replace(
 
 const ECR = /^\d{12}\.dkr[.-]ecr\b/
 
-function imageFaults(systemRegistry: string, settings: Partial<Settings>): Fault[] {
+function imageFaults(systemRegistry: string, settings: Partial<Settings>): InputError[] {
   const registries = readRegistries(settings.registries ?? '')
   const mirrors = Object.values(registries.mirrors ?? {}).flatMap((mirror) => mirror?.endpoint ?? [])
   const isMissing = (host: string) => ECR.test(host) && !hasLogin(registries, host)

@@ -17,14 +17,14 @@ import {
 } from './kept-settings.ts'
 import type { Unapplied } from './setting.ts'
 import { validateCombinations } from './setting-combinations.ts'
-import type { Fault, Settings } from './settings.ts'
+import type { InputError, Settings } from './settings.ts'
 import { type ClusterSpec, camelCase, specOf } from './spec.ts'
 import { chosenMachines } from './topology.ts'
 
 /** What a cluster should be after a run. */
 export interface Desired {
   readonly spec: ClusterSpec
-  readonly faults: readonly Fault[]
+  readonly faults: readonly InputError[]
   /** A line for each setting that changes, with the keys that it adds, changes or removes. */
   readonly changed: readonly string[]
   /** Changed settings that existing resources don't get. */
@@ -81,7 +81,7 @@ export function desiredSettings(
   }
 }
 
-interface Comparison {
+interface SettingComparison {
   /** The stored settings that still apply. */
   readonly current: KnownSettings
   /** What this run asks for. */
@@ -98,7 +98,7 @@ function compareSettings(
   stored: StoredSettings,
   chosen: KnownSettings,
   { exists, restarts }: Situation,
-): Comparison {
+): SettingComparison {
   const isSameTopology = [undefined, stored.settings['topology']].includes(chosen['topology'])
   // A topology selects machines, numbers and links, so what was stored for another one does not apply to a new cluster.
   if (!exists)
@@ -124,7 +124,7 @@ function compareSettings(
 }
 
 /** The settings that nodes only get with a restart of RKE2, and the pending changes once this run's is added. */
-function planRestart({ requested, changed, pending }: Comparison) {
+function planRestart({ requested, changed, pending }: SettingComparison) {
   const latest = pending.at(-1)
   const names = Object.keys({ ...latest, ...pick(requested, changed) }).filter(
     (name) => unappliedChange(name)?.restarts,
@@ -145,7 +145,7 @@ function valuesToStore(
   return { ...valuesOf(spec, [...names, ...Object.keys(settings)]), ...pick(settings, verbatim) }
 }
 
-function validateSettings(settings: KnownSettings, chosen: KnownSettings): Fault[] {
+function validateSettings(settings: KnownSettings, chosen: KnownSettings): InputError[] {
   const known = withoutUnknown(settings) as Partial<Settings>
   return [...groupFaults(chosen, settings), ...validateCombinations(known), ...backupFaults(known)]
 }

@@ -1,12 +1,12 @@
 import { agentsIn } from './agent-groups.ts'
 import type { KnownSettings } from './kept-settings.ts'
-import type { Fault, Settings } from './settings.ts'
+import type { InputError, Settings } from './settings.ts'
 
 const groupsIn = ({ 'node-groups': groups }: KnownSettings) =>
   Array.isArray(groups) ? (groups as Settings['node-groups']) : []
 
 /** Refuses `agents` for a cluster with node groups: a number alone does not say which group it is for. */
-export function groupFaults(chosen: KnownSettings, settings: KnownSettings): Fault[] {
+export function groupFaults(chosen: KnownSettings, settings: KnownSettings): InputError[] {
   const groups = groupsIn(settings)
   if (
     !groups.length ||

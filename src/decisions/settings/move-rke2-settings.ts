@@ -1,6 +1,6 @@
 import { type Rke2Settings, settingsOf, withoutPlus } from '../rke2/rke2-settings.ts'
 import type { Role } from '../state/nodes.ts'
-import type { Fault, Settings } from './settings.ts'
+import type { InputError, Settings } from './settings.ts'
 
 const FILES = {
   'rke2-config': ['server', 'agent'],
@@ -17,15 +17,18 @@ const INPUTS = {
   'service-cidr': { server: 'service-cidr' },
 } as const satisfies Record<string, Partial<Record<Role, keyof Settings>>>
 
-type Values = Partial<Settings>
+type MovedValues = Partial<Settings>
 
 /**
  * Moves settings of RKE2 for which there is an input to that input, so that all rules for it apply: lists are joined, an empty
  * one removes the default, and a single value replaces it. It must not contradict a value that the user set.
  */
-export function moveRke2Settings(given: Values, defaults: Values): { moved: Values; faults: Fault[] } {
+export function moveRke2Settings(
+  given: MovedValues,
+  defaults: MovedValues,
+): { moved: MovedValues; faults: InputError[] } {
   const moved: Record<string, unknown> = { ...given }
-  const faults: Fault[] = []
+  const faults: InputError[] = []
   for (const { file, key, input, items } of inputsIn(given)) {
     const current = moved[input] ?? defaults[input]
     const isDefault = !(input in given) && JSON.stringify(current) === JSON.stringify(defaults[input])
@@ -38,7 +41,7 @@ export function moveRke2Settings(given: Values, defaults: Values): { moved: Valu
       })
   }
   for (const file of files) if (given[file]) moved[file] = withoutInputs(given[file])
-  return { moved: moved as Values, faults }
+  return { moved: moved as MovedValues, faults }
 }
 
 const mergeLists = (current: readonly string[], items: readonly string[], isDefault: boolean) =>
@@ -46,7 +49,7 @@ const mergeLists = (current: readonly string[], items: readonly string[], isDefa
 
 const files = Object.keys(FILES) as (keyof typeof FILES)[]
 
-const inputsIn = (given: Values) =>
+const inputsIn = (given: MovedValues) =>
   files.flatMap((file) =>
     FILES[file].flatMap((role) =>
       Object.entries(settingsOf(role, given[file] ?? {})).flatMap(([key, value]) => {

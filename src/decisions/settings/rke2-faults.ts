@@ -9,13 +9,13 @@ import { type Rke2Settings, serverInput, tooNewSettings } from '../rke2/rke2-set
 import { contains } from '../values/cidr.ts'
 import { awsLoginFaults } from './aws-login-faults.ts'
 import { chartConfigsIn } from './manifests.ts'
-import { allSettings, type Fault, type Settings } from './settings.ts'
+import { allSettings, type InputError, type Settings } from './settings.ts'
 
 export const RKE2_FILES = ['rke2-config', 'rke2-server-config', 'rke2-agent-config'] as const
 const MAX_BYTES = 30_000
 
 /** Settings of RKE2 that don't fit the other inputs. */
-export function rke2Faults(settings: Partial<Settings>): Fault[] {
+export function rke2Faults(settings: Partial<Settings>): InputError[] {
   const servers = { ...settings['rke2-config'], ...settings['rke2-server-config'] }
   return compact([
     ...RKE2_FILES.flatMap((input) =>
@@ -52,7 +52,7 @@ export const releaseFaults = (servers: Rke2Settings, manifests: TextFiles, versi
 ]
 
 /** Refuses a `cluster-dns` outside of `service-cidr`: pods would query an address that no Service has. */
-function dnsFaults(servers: Rke2Settings, settings: Partial<Settings>): Fault[] {
+function dnsFaults(servers: Rke2Settings, settings: Partial<Settings>): InputError[] {
   const range = settings['service-cidr'] ?? allSettings.shape['service-cidr'].parse(undefined)
   return [servers['cluster-dns'] ?? []]
     .flat()

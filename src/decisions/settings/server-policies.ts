@@ -64,10 +64,10 @@ export const auditScalar: ScalarReader = (source, path) =>
 /** An audit policy of Kubernetes. */
 export const auditPolicy = policyText({ schema: policy, readScalar: auditScalar, noun: 'an audit policy' })
 
-type Policies = Pick<ClusterSpec, 'auditPolicy' | 'podSecurity' | 'rke2Config' | 'rke2ServerConfig'>
+type ServerPolicies = Pick<ClusterSpec, 'auditPolicy' | 'podSecurity' | 'rke2Config' | 'rke2ServerConfig'>
 
 /** The policies that servers get, each with the setting of RKE2 that names its file, and where that is by default. */
-const policiesOf = ({ auditPolicy: audit, podSecurity }: Policies) =>
+const policiesOf = ({ auditPolicy: audit, podSecurity }: ServerPolicies) =>
   [
     {
       key: 'audit-policy-file',
@@ -82,7 +82,7 @@ const policiesOf = ({ auditPolicy: audit, podSecurity }: Policies) =>
   ].filter(({ text }) => text)
 
 /** Files that each server needs before it starts, by path. A path in `rke2-config` replaces the default one. */
-export const policyFiles = (policies: Policies): TextFiles => {
+export const policyFiles = (policies: ServerPolicies): TextFiles => {
   const config = { ...policies.rke2Config, ...policies.rke2ServerConfig }
   return Object.fromEntries(
     policiesOf(policies).map(({ key, path, text }) => [String(config[key] ?? path), text]),
@@ -90,5 +90,5 @@ export const policyFiles = (policies: Policies): TextFiles => {
 }
 
 /** The settings of RKE2 that name these files, unless `rke2-config` has them. */
-export const policySettings = (policies: Policies): Rke2Settings =>
+export const policySettings = (policies: ServerPolicies): Rke2Settings =>
   Object.fromEntries(policiesOf(policies).map(({ key, path }) => [key, path]))

@@ -16,11 +16,11 @@ import type { YamlObject } from '../values/yaml-object.ts'
 import { agentsIn } from './agent-groups.ts'
 import { entries } from './inputs.ts'
 import { RKE2_FILES, rke2Faults } from './rke2-faults.ts'
-import { allSettings, type Fault, type Settings } from './settings.ts'
+import { allSettings, type InputError, type Settings } from './settings.ts'
 import { type ChosenMachines, chosenMachines, defaultCounts } from './topology.ts'
 
 /** Rules that involve more than one setting. Settings that are invalid by themselves may be missing here. */
-export function validateCombinations(given: Partial<Settings>): Fault[] {
+export function validateCombinations(given: Partial<Settings>): InputError[] {
   const settings = { ...given, machines: chosenMachines(given).machines }
   const single = [publicWithoutRanges, conflictingAgentCounts]
   return [
@@ -42,7 +42,7 @@ export function validateCombinations(given: Partial<Settings>): Fault[] {
 }
 
 /** Validates the timeouts in the user's settings of RKE2, together with those that `network` sets. */
-function wrongTimeouts(settings: Partial<Settings>): Fault[] {
+function wrongTimeouts(settings: Partial<Settings>): InputError[] {
   const [all = {}, servers = {}, agents = {}] = RKE2_FILES.map((input) => settings[input])
   const kubelets = Object.fromEntries(Object.entries(agents).filter(([key]) => /^kubelet-arg/.test(key)))
   const { network } = chosenMachines(settings)
@@ -54,7 +54,7 @@ function wrongTimeouts(settings: Partial<Settings>): Fault[] {
 }
 
 /** The EBS CSI driver does not start with such tags for its volumes (its pkg/driver/validation.go). */
-function tagsWithoutVolumes({ storage, tags = [] }: Partial<Settings>): Fault[] {
+function tagsWithoutVolumes({ storage, tags = [] }: Partial<Settings>): InputError[] {
   if (storage !== 'ebs') return []
   return tags
     .filter((tag) => /^(kubernetes\.io|ebs\.csi\.aws\.com\/|CSIVolumeName=)/.test(tag))
@@ -64,7 +64,7 @@ function tagsWithoutVolumes({ storage, tags = [] }: Partial<Settings>): Fault[] 
     }))
 }
 
-function unusedRoleSettings(settings: Partial<Settings>): Fault[] {
+function unusedRoleSettings(settings: Partial<Settings>): InputError[] {
   if (!settings['instance-profile']) return []
   const { 'permissions-boundary': boundary, 'iam-path': path = OWN_PATH } = settings
   const message =
@@ -76,7 +76,10 @@ function unusedRoleSettings(settings: Partial<Settings>): Fault[] {
 }
 
 /** GitHub passes a default like a value that the user wrote, so the default of `agents` is no contradiction. */
-function conflictingAgentCounts({ agents, 'node-groups': groups }: Partial<Settings>): Fault | undefined {
+function conflictingAgentCounts({
+  agents,
+  'node-groups': groups,
+}: Partial<Settings>): InputError | undefined {
   if (agents === undefined || !groups?.length) return undefined
   if ([agentsIn(groups), defaultCounts({}).agents].includes(agents)) return undefined
   return {
@@ -86,7 +89,7 @@ function conflictingAgentCounts({ agents, 'node-groups': groups }: Partial<Setti
 }
 
 /** Validates the merged values, as the chart gets them. */
-function wrongCiliumValues(settings: Partial<Settings>): Fault[] {
+function wrongCiliumValues(settings: Partial<Settings>): InputError[] {
   const ciliumValues = settings['cilium-values'] ?? {}
   if (!Object.keys(ciliumValues).length) return []
   const { hubble = true, wireguard = true, servers = 3, agents = 3 } = settings
@@ -118,7 +121,7 @@ function addressFaults({
 }
 
 /** Refuses server taints that would leave the cluster without a network. Without agents the servers have no taints. */
-function taintsWithoutNetwork(settings: Partial<Settings>): Fault[] {
+function taintsWithoutNetwork(settings: Partial<Settings>): InputError[] {
   if (settings.agents === 0 && !settings['node-groups']?.length) return []
   return (settings['server-taints'] ?? []).flatMap((taint) => {
     const message = serverTaintFault(taint)
@@ -127,7 +130,7 @@ function taintsWithoutNetwork(settings: Partial<Settings>): Fault[] {
 }
 
 /** Settings without an effect on the chosen machines. GitHub passes a default like a value that the user wrote, so it is no fault. */
-function unusedSettings(settings: Partial<Settings>): Fault[] {
+function unusedSettings(settings: Partial<Settings>): InputError[] {
   const chosen = chosenMachines(settings)
   const isDefault = (name: keyof Settings) =>
     JSON.stringify(settings[name]) === JSON.stringify(allSettings.shape[name].parse(undefined))
@@ -147,7 +150,7 @@ const FOR_EC2 = {
   'cloud-provider': ['aws', 'remove it, or install your own'],
 } as const
 
-const choicesForEc2 = (settings: Partial<Settings>): Fault[] =>
+const choicesForEc2 = (settings: Partial<Settings>): InputError[] =>
   Object.entries(FOR_EC2)
     .filter(([input, [value]]) => settings[input as keyof typeof FOR_EC2] === value)
     .map(([input, [value, remedy]]) => ({
@@ -156,7 +159,7 @@ const choicesForEc2 = (settings: Partial<Settings>): Fault[] =>
     }))
 
 /** Network settings that can't be combined. Settings that are invalid by themselves may be missing here. */
-function networkContradictions(settings: Partial<Settings>): Fault[] {
+function networkContradictions(settings: Partial<Settings>): InputError[] {
   if (!settings['create-vpc']) return []
   const { 'vpc-id': vpcId, 'subnet-ids': subnetIds, 'vpc-cidr': own } = settings
   const named = compact([
@@ -195,13 +198,13 @@ const LARGEST_SERVICES = 12
 const WITHOUT_BITMAP = 34
 
 /** What is wrong with the pod and service ranges. Settings that are invalid by themselves may be missing here. */
-const rangeFaults = (settings: Partial<Settings>): Fault[] =>
+const rangeFaults = (settings: Partial<Settings>): InputError[] =>
   [overlapping, podsTooSmall, servicesTooSmall, servicesTooLarge].flatMap((rule) => rule(settings) ?? [])
 
 function overlapping({
   'cluster-cidr': pods,
   'service-cidr': services,
-}: Partial<Settings>): Fault | undefined {
+}: Partial<Settings>): InputError | undefined {
   if (pods === undefined || services === undefined || !overlap(pods, services)) return undefined
   return {
     input: 'service-cidr',
@@ -209,7 +212,7 @@ function overlapping({
   }
 }
 
-function podsTooSmall(settings: Partial<Settings>): Fault | undefined {
+function podsTooSmall(settings: Partial<Settings>): InputError | undefined {
   const range = settings['cluster-cidr']
   if (range === undefined) return undefined
   const { servers = 0, 'node-groups': groups = [] } = settings
@@ -224,7 +227,7 @@ function podsTooSmall(settings: Partial<Settings>): Fault | undefined {
   }
 }
 
-function servicesTooSmall({ 'service-cidr': range }: Partial<Settings>): Fault | undefined {
+function servicesTooSmall({ 'service-cidr': range }: Partial<Settings>): InputError | undefined {
   if (range === undefined || prefixLength(range) <= SMALLEST_SERVICES) return undefined
   return {
     input: 'service-cidr',
@@ -232,7 +235,7 @@ function servicesTooSmall({ 'service-cidr': range }: Partial<Settings>): Fault |
   }
 }
 
-function servicesTooLarge(settings: Partial<Settings>): Fault | undefined {
+function servicesTooLarge(settings: Partial<Settings>): InputError | undefined {
   const { 'service-cidr': range, 'rke2-version': version = '' } = settings
   const [, minor] = /^v1\.(\d+)/.exec(version) ?? []
   if (range === undefined || minor === undefined || Number(minor) >= WITHOUT_BITMAP) return undefined

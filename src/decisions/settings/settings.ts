@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { type Fault, UserError } from '../../runtime/errors.ts'
+import { type InputError, UserError } from '../../runtime/errors.ts'
 import { inputs } from './inputs.ts'
 
 const { 'cluster-name': name, config: _, ...optional } = inputs
@@ -9,10 +9,10 @@ export const settings = { 'cluster-name': name, ...optional }
 export const allSettings = z.object(settings)
 export type Settings = z.output<typeof allSettings>
 
-export type { Fault }
+export type { InputError }
 
 /** An error with all faults. */
-export const settingsError = (faults: readonly Fault[]): UserError =>
+export const settingsError = (faults: readonly InputError[]): UserError =>
   new UserError(
     `Invalid settings:\n${faults.map(({ input, message }) => `  ${input}: ${message}`).join('\n')}`,
     { code: 'settings-invalid', faults, hint: 'Nothing was created. Fix the settings above and try again.' },

@@ -1,9 +1,9 @@
 import { interpreterOf } from '../values/script.ts'
 import { userDataFault } from '../values/user-data.ts'
 import { policyFiles } from './server-policies.ts'
-import type { Fault, Settings } from './settings.ts'
+import type { InputError, Settings } from './settings.ts'
 
-type Given = Partial<Settings>
+type SetupSettings = Partial<Settings>
 /** Whether a word names a file that only the machine with this run has. */
 type IsJobFile = (word: string) => boolean
 
@@ -11,7 +11,7 @@ type IsJobFile = (word: string) => boolean
  * Scripts of `node-setup` that would fail on the nodes, or whose work would be lost. These rules are not in the schema, because that also reads
  * stored settings, and would drop what release c687163b accepted.
  */
-export const setupFaults = (given: Given, isJobFile: IsJobFile): Fault[] =>
+export const setupFaults = (given: SetupSettings, isJobFile: IsJobFile): InputError[] =>
   scriptFaults(given, (script) => {
     const format = userDataFault(script) ?? interpreterFault(script)
     if (format) return [format]
@@ -25,9 +25,9 @@ export const setupFaults = (given: Given, isJobFile: IsJobFile): Fault[] =>
 
 /** Applies a rule to the script for all nodes, and to that of each group. */
 export const scriptFaults = (
-  given: Pick<Given, 'node-setup' | 'node-groups'>,
+  given: Pick<SetupSettings, 'node-setup' | 'node-groups'>,
   rule: (script: string) => readonly (string | undefined)[],
-): Fault[] =>
+): InputError[] =>
   [
     { input: 'node-setup', place: '', script: given['node-setup'] },
     ...(given['node-groups'] ?? []).map(({ name, 'node-setup': script }) => ({
@@ -102,7 +102,7 @@ function startFault(script: string): string | undefined {
     : undefined
 }
 
-function overwrittenFiles(script: string, given: Given): string[] {
+function overwrittenFiles(script: string, given: SetupSettings): string[] {
   const policies = policyFiles({
     auditPolicy: given['audit-policy'] ?? '',
     podSecurity: given['pod-security'],

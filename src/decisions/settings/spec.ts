@@ -9,7 +9,7 @@ import { hostPortsOf, nodePortOf } from './exposed-ports.ts'
 import { findEntry } from './inputs.ts'
 import { moveRke2Settings } from './move-rke2-settings.ts'
 import { validateCombinations } from './setting-combinations.ts'
-import { allSettings, type Fault, type Settings, settings } from './settings.ts'
+import { allSettings, type InputError, type Settings, settings } from './settings.ts'
 import { type ChosenMachines, chosenMachines, defaultCounts } from './topology.ts'
 
 type CamelCase<Name extends string> = Name extends `${infer Head}-${infer Tail}`
@@ -34,7 +34,7 @@ export const clusterConfig = z.strictObject(
   Object.fromEntries(Object.entries(settings).map(([key, schema]) => [key, schema.optional()])),
 )
 
-type Values = Readonly<Record<string, unknown>>
+type SpecValues = Readonly<Record<string, unknown>>
 
 /**
  * The spec from an action's inputs and a config file.
@@ -42,9 +42,9 @@ type Values = Readonly<Record<string, unknown>>
  * @returns also `chosen`: the settings without the defaults for those that are missing, and the keys of the file that inputs override
  */
 export function clusterSpec(
-  given: Values,
+  given: SpecValues,
   configText?: string,
-): { spec: ClusterSpec; chosen: Partial<Settings>; overridden: string[] } | { faults: Fault[] } {
+): { spec: ClusterSpec; chosen: Partial<Settings>; overridden: string[] } | { faults: InputError[] } {
   const { valid, faults, overridden } = validateSettings(given, configText)
   return faults.length ? { faults } : { spec: specOf(valid), chosen: valid, overridden }
 }
@@ -59,15 +59,15 @@ export const specOf = (valid: Partial<Settings>): ClusterSpec =>
  * @param assumed values to validate combinations with, where neither the inputs nor the config set one
  */
 export function validateSettings(
-  given: Values,
+  given: SpecValues,
   configText?: string,
-  { invalid = new Set(), assumed = {} }: { invalid?: ReadonlySet<string>; assumed?: Values } = {},
-): { valid: Partial<Settings>; faults: Fault[]; overridden: string[] } {
+  { invalid = new Set(), assumed = {} }: { invalid?: ReadonlySet<string>; assumed?: SpecValues } = {},
+): { valid: Partial<Settings>; faults: InputError[]; overridden: string[] } {
   const config = readConfig(configText ?? '')
   // Without the file, combinations of settings can't be validated.
   if ('fault' in config)
     return { valid: {}, faults: [{ input: 'config', message: config.fault }], overridden: [] }
-  const validIn = (values: Values): Values =>
+  const validIn = (values: SpecValues): SpecValues =>
     Object.fromEntries(
       Object.entries(values).filter(
         ([key, value]) =>
@@ -103,9 +103,9 @@ function withChoices(whole: Settings): Complete {
   }
 }
 
-let known: Values | undefined
+let known: SpecValues | undefined
 /** The defaults of all settings. Parsed once, as that takes as long as parsing all inputs. */
-export function defaults(): Values {
+export function defaults(): SpecValues {
   known ??= allSettings.parse({ 'cluster-name': 'x' })
   return known
 }
@@ -121,9 +121,9 @@ const withoutUselessTaints = (whole: Complete): Complete =>
 interface Config {
   /** As the file has them. */
   readonly written: YamlObject
-  readonly values: Values
+  readonly values: SpecValues
   readonly invalid: ReadonlySet<string>
-  readonly faults: readonly Fault[]
+  readonly faults: readonly InputError[]
 }
 
 /** A mapping with another program's file means the same as that file. */
@@ -158,7 +158,7 @@ export function readConfig(text: string): Config | { fault: string } {
 const schemas = new Map<string, z.ZodType>(Object.entries(settings))
 
 /** A setting in a config file. */
-export function readSetting(key: string, value: unknown): { value: unknown } | { faults: Fault[] } {
+export function readSetting(key: string, value: unknown): { value: unknown } | { faults: InputError[] } {
   const schema = schemas.get(key)
   const unknown = () =>
     isRke2Key(key)
@@ -167,7 +167,7 @@ export function readSetting(key: string, value: unknown): { value: unknown } | {
   if (!schema) return { faults: [{ input: 'config', message: unknown(), inConfig: [key] }] }
   const parsed = schema.safeParse(value)
   if (parsed.success) return { value: parsed.data }
-  const faultOf = (issue: z.core.$ZodIssue): Fault => ({
+  const faultOf = (issue: z.core.$ZodIssue): InputError => ({
     input: `config: ${[key, ...issue.path].join('.')}`,
     message: issue.message,
     // A schema whose message names the place itself has the path in `at`.

@@ -8,7 +8,7 @@ export interface ChosenMachines {
   readonly network: (typeof NETWORKS)[number]
 }
 
-interface Given extends Loose<ChosenMachines> {
+interface TopologySettings extends Loose<ChosenMachines> {
   readonly topology?: keyof typeof TOPOLOGIES | undefined
 }
 type Loose<Type> = { readonly [Key in keyof Type]?: Type[Key] | undefined }
@@ -21,7 +21,7 @@ const TOPOLOGIES = {
 } as const satisfies Record<string, ChosenMachines>
 
 /** The machines, the balancer and the network that the settings mean. */
-export function chosenMachines({ topology = 'cloud', ...given }: Given): ChosenMachines {
+export function chosenMachines({ topology = 'cloud', ...given }: TopologySettings): ChosenMachines {
   const usual = TOPOLOGIES[topology]
   const machines = given.machines ?? usual.machines
   const isOwn = machines === 'own'
@@ -34,5 +34,5 @@ export function chosenMachines({ topology = 'cloud', ...given }: Given): ChosenM
 }
 
 /** How many machines a cluster has by default. At the edge, one server is what most sites have room for. */
-export const defaultCounts = ({ topology }: Given): { servers: number; agents: number } =>
+export const defaultCounts = ({ topology }: TopologySettings): { servers: number; agents: number } =>
   topology === 'edge' ? { servers: 1, agents: 2 } : { servers: 3, agents: 3 }

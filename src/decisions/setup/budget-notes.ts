@@ -1,12 +1,12 @@
 import { endOfLimit } from '../state/age-limit.ts'
 import { nodeNamesOf } from '../state/nodes.ts'
-import { type Budget, type Excess, excessOf, overrideOf, type Usage } from './budget.ts'
+import { type CostBudget, type Excess, excessOf, overrideOf, type Usage } from './budget.ts'
 import { BUDGET_PARAMETERS, type BudgetParameter } from './budget-template.ts'
 
 const { PullRequestInstanceTypes, PullRequestVolumeSize, PullRequestHours } = BUDGET_PARAMETERS
 
 /** What an update gives a stack that has no budget yet. */
-const DEFAULT_BUDGET: Budget = {
+const DEFAULT_BUDGET: CostBudget = {
   hours: PullRequestHours.Default,
   instanceTypes: PullRequestInstanceTypes.Default.split(','),
   volumeSize: PullRequestVolumeSize.Default,

@@ -21,10 +21,10 @@ const budgetSchema = z.object({
 })
 
 /** What the stack allows a pull request. IAM enforces it; a run only reads it to refuse early. */
-export type Budget = z.output<typeof budgetSchema>
+export type CostBudget = z.output<typeof budgetSchema>
 
 /** The budget in the tags of a role; undefined for the main role, and for the roles of an earlier stack. */
-export const budgetOf = (tags: Tags): Budget | undefined =>
+export const budgetOf = (tags: Tags): CostBudget | undefined =>
   budgetSchema.safeParse(
     Object.fromEntries(Object.entries(setupTags).map(([name, key]) => [name, tags[key]])),
   ).data
@@ -53,7 +53,7 @@ const fits = (type: string, pattern: string) =>
   new RegExp(`^${pattern.replace(/[^\w*]/g, '\\$&').replaceAll('*', '.*')}$`).test(type)
 
 /** Everything in the usage that the budget does not allow. */
-export function excessOf(usage: Usage, budget: Budget): Excess[] {
+export function excessOf(usage: Usage, budget: CostBudget): Excess[] {
   const { volumeSize, vpc, ecr } = usage
   const types = [...new Set(usage.instanceTypes)].filter(
     (type) => !budget.instanceTypes.some((pattern) => fits(type, pattern)),
@@ -90,7 +90,7 @@ export function excessOf(usage: Usage, budget: Budget): Excess[] {
 
 function excessSubnets(
   { balancerSubnets: used = [] }: Usage,
-  { balancerSubnets: allowed }: Budget,
+  { balancerSubnets: allowed }: CostBudget,
 ): Excess[] {
   const parameter = 'PullRequestBalancerSubnets'
   if (!allowed) return []

@@ -1,5 +1,5 @@
 import { nodePolicy } from '../permissions/node-policy.ts'
-import { type Condition, elbv2 } from '../permissions/permission.ts'
+import { elbv2, type IamCondition } from '../permissions/permission.ts'
 import { names, OWN_PATH } from '../state/names.ts'
 import { tagKeys } from '../state/tags.ts'
 import { commonPermissions } from './grants.ts'
@@ -129,7 +129,7 @@ export const withinPrefix = (): object[] => [
 // The denials list only these actions. With all actions, the simulator would report every denial by the boundary as unclear.
 const SET_TAGS = ['ec2:CreateVolume', 'ec2:CreateTags', 'ssm:PutParameter', 'ssm:AddTagsToResource']
 
-interface Scope {
+interface LimitScope {
   /** A pattern of cluster names. */
   readonly clusters: string
   readonly account: string
@@ -145,7 +145,7 @@ interface Scope {
  * A permissions boundary: the policy of a server, which includes that of an agent, with patterns in the place of names. It lacks what
  * `cloud-provider: aws` needs, because that depends on a tag key with the cluster's name, where IAM supports no wildcard.
  */
-export function boundaryPolicy({ clusters, account, bucket, tailscaleKey, limits = [] }: Scope) {
+export function boundaryPolicy({ clusters, account, bucket, tailscaleKey, limits = [] }: LimitScope) {
   const policy = nodePolicy(
     { cluster: clusters, region: '*', account, partition: '*' },
     {
@@ -155,7 +155,7 @@ export function boundaryPolicy({ clusters, account, bucket, tailscaleKey, limits
       tailscaleKey,
     },
   )
-  const { Statement } = JSON.parse(policy) as { Statement: { Condition?: Condition }[] }
+  const { Statement } = JSON.parse(policy) as { Statement: { Condition?: IamCondition }[] }
   return {
     Version: '2012-10-17',
     Statement: [
@@ -167,6 +167,6 @@ export function boundaryPolicy({ clusters, account, bucket, tailscaleKey, limits
 }
 
 /** StringEquals would take the * of a pattern literally. */
-function withPatterns({ StringEquals, ...rest }: Condition): Condition {
+function withPatterns({ StringEquals, ...rest }: IamCondition): IamCondition {
   return StringEquals ? { ...rest, StringLike: { ...rest['StringLike'], ...StringEquals } } : rest
 }

@@ -15,7 +15,7 @@ export const ageLimitOf = (tags: Tags): AgeLimit | undefined =>
   limitSchema.safeParse({ hours: tags[setupTags.hours], boundary: tags[setupTags.pullRequestBoundary] }).data
 
 /** What AWS itself records of a cluster, so that a pull request can't forge it. */
-export interface Origin {
+export interface ClusterOrigin {
   readonly cluster: string
   /** The creation time of its oldest machine, disk, load balancer or role, in milliseconds since the epoch; NaN if it has none. */
   readonly createdAt: number
@@ -33,7 +33,7 @@ export const PULL_REQUEST_ROLES = `${OWN_PATH}rke2-${PULL_REQUEST_PREFIX}`
  * role without its boundary, nor pass another role to a machine. So either proves that somebody else created the cluster.
  */
 export function isOfPullRequest(
-  { cluster, boundaries, profiles }: Origin,
+  { cluster, boundaries, profiles }: ClusterOrigin,
   { boundary }: Pick<AgeLimit, 'boundary'>,
 ): boolean {
   if (!cluster.startsWith(PULL_REQUEST_PREFIX)) return false
@@ -46,13 +46,13 @@ export const endOfLimit = (start: number, { hours }: Pick<AgeLimit, 'hours'>): n
   start + hours * 3_600_000
 
 /** Whether the limit allows the deletion: it is a pull request's cluster, and either too old or without anything that has an age. */
-export const isPastLimit = (origin: Origin, limit: AgeLimit, now: number): boolean =>
+export const isPastLimit = (origin: ClusterOrigin, limit: AgeLimit, now: number): boolean =>
   isOfPullRequest(origin, limit) && !(endOfLimit(origin.createdAt, limit) > now)
 
 /** The decision to delete a cluster whatever its tags say; undefined if they decide. */
 export function decideByAge(
   cluster: FoundCluster,
-  origin: Origin,
+  origin: ClusterOrigin,
   { limit, now }: { limit: AgeLimit; now: number },
 ): SweepDecision | undefined {
   if (!isPastLimit(origin, limit, now)) return undefined

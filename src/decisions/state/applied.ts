@@ -14,10 +14,10 @@ export interface Applied {
   readonly policies: readonly string[]
 }
 
-type Lifetime = Pick<ClusterView, 'name' | 'expiresAt' | 'heldUntil' | 'disagreement'>
+type AppliedLifetime = Pick<ClusterView, 'name' | 'expiresAt' | 'heldUntil' | 'disagreement'>
 
 /** The earliest time of a timer that differs from the tags, in milliseconds since the epoch; undefined if none does. */
-export function findStaleTimer(view: Lifetime, servers: readonly Applied[]): number | undefined {
+export function findStaleTimer(view: AppliedLifetime, servers: readonly Applied[]): number | undefined {
   const end = latestTime(view.expiresAt, view.heldUntil)
   // A timer has whole seconds, and a tag that somebody has typed may have fractions.
   const stale = servers.flatMap(({ expiresAt }) =>
@@ -28,7 +28,7 @@ export function findStaleTimer(view: Lifetime, servers: readonly Applied[]): num
 
 /** A warning for a command that reports the end in the tags, and moves no timer. Undefined if the timers agree, or the cluster has expired. */
 export function describeStaleTimers(
-  view: Lifetime,
+  view: AppliedLifetime,
   servers: readonly Applied[],
   now: number,
 ): string | undefined {

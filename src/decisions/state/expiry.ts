@@ -11,7 +11,7 @@ import {
 import { type Tags, tagKeys, timeTag } from './tags.ts'
 
 /** Whether an earlier sweep has marked a cluster because it has no expiry. `at` is in milliseconds since the epoch. */
-type Mark =
+type ExpiryMark =
   | { readonly state: 'marked'; readonly at: number }
   /** At least one resource lacks the mark. */
   | { readonly state: 'unmarked' }
@@ -24,7 +24,7 @@ export interface FoundCluster {
   readonly expiry: TimeReading
   /** Until when someone wants to keep it. */
   readonly hold: TimeReading
-  readonly mark: Mark
+  readonly mark: ExpiryMark
   /** The run and repository that created it; empty if no tag says it. */
   readonly run: string
   readonly repository: string
@@ -68,7 +68,7 @@ const clusterOf = (name: string, resource: Tagged): FoundCluster => ({
   resources: 1,
 })
 
-function markOf({ tags, takesTags = true }: Tagged): Mark {
+function markOf({ tags, takesTags = true }: Tagged): ExpiryMark {
   if (!takesTags) return { state: 'untaggable' }
   const time = readTime(tags[tagKeys.markedAt])
   return time.state === 'time' ? { state: 'marked', at: time.at } : { state: 'unmarked' }
@@ -87,7 +87,7 @@ function mergeClusters(a: FoundCluster | undefined, b: FoundCluster): FoundClust
   }
 }
 
-function mergeMarks(a: Mark, b: Mark): Mark {
+function mergeMarks(a: ExpiryMark, b: ExpiryMark): ExpiryMark {
   if (a.state === 'untaggable') return b
   if (b.state === 'untaggable') return a
   if (a.state === 'marked' && b.state === 'marked') return { state: 'marked', at: Math.max(a.at, b.at) }

@@ -86,10 +86,10 @@ const isWrittenBy = ({ run, since, process }: LeaseText, own: LeaseText): boolea
   run === own.run && since === own.since && process === own.process
 
 /** How a run lost its lease: to another run's, or there is none any more. Undefined while the run holds it. */
-export type Loss = Lease | 'gone' | undefined
+export type LeaseLoss = Lease | 'gone' | undefined
 
 /** All leases are deleted with the cluster, so another run's may have the same number. */
-export function lossOf({ number, text }: OwnLease, leases: readonly Lease[]): Loss {
+export function lossOf({ number, text }: OwnLease, leases: readonly Lease[]): LeaseLoss {
   const last = leases.at(-1)
   if (!last || last.number < number) return 'gone'
   return last.number === number && isWrittenBy(last.text, text) ? undefined : last

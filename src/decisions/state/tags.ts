@@ -154,10 +154,10 @@ export function timeOfTag(tag: string | undefined): number {
   return time.state === 'time' ? time.at : Number.NaN
 }
 
-type Tagged = Omit<ClusterNode, 'instanceId' | 'privateIp' | 'zone' | 'instanceType' | 'state'>
+type TaggedNode = Omit<ClusterNode, 'instanceId' | 'privateIp' | 'zone' | 'instanceType' | 'state'>
 
 /** Reads a machine's tags; undefined if it is not a node of ours. @param launchIndex starts at 0 */
-export function nodeOfTags(tags: Tags, launchIndex: number): Tagged | undefined {
+export function nodeOfTags(tags: Tags, launchIndex: number): TaggedNode | undefined {
   const { [tagKeys.cluster]: cluster, [tagKeys.role]: role, [tagKeys.index]: first } = tags
   const {
     [tagKeys.rke2Version]: rke2Version = '',

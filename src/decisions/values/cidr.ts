@@ -1,5 +1,5 @@
 /** An IPv4 range as two numbers, both inclusive. */
-interface Range {
+interface AddressRange {
   readonly first: number
   readonly last: number
 }
@@ -32,7 +32,7 @@ export const leadingZeros = (text: string): string | undefined =>
     : undefined
 
 /** The addresses of a CIDR that has no fault. */
-function rangeOf(text: string): Range {
+function rangeOf(text: string): AddressRange {
   const [address = '', prefix = '32'] = text.split('/')
   const first = address.split('.').reduce((number, part) => number * 256 + Number(part), 0)
   return { first, last: first + 2 ** (32 - Number(prefix)) - 1 }

@@ -60,12 +60,12 @@ export function readYaml(text: string, readScalar = asWritten): Yaml | YamlFault
     const isSameInGo = !parsed.hasNewSyntax && !walk.differsInGo
     return { documents, isSameInGo, placeOf, lineOf: lineIn }
   } catch (error) {
-    if (error instanceof Refusal) return { fault: error.message, line: error.line }
+    if (error instanceof YamlRefusal) return { fault: error.message, line: error.line }
     throw error
   }
 }
 
-class Refusal extends Error {
+class YamlRefusal extends Error {
   readonly line: number | undefined
 
   constructor(message: string, line?: number) {
@@ -92,7 +92,7 @@ const UNUSED = { nodes: 0, bytes: 0, hasAliases: false, differsInGo: false }
 const lineOf = (node: unknown, { lineAt }: ParsedYaml) => lineAt((isNode(node) && node.range?.[0]) || 0)
 
 const refusal = (node: unknown, { parsed }: Walk, fault: string) =>
-  new Refusal(`line ${lineOf(node, parsed)}: ${fault}`, lineOf(node, parsed))
+  new YamlRefusal(`line ${lineOf(node, parsed)}: ${fault}`, lineOf(node, parsed))
 
 /** What each alias stands for. The library searches all anchors for each alias. */
 function aliasTargets(root: Node | null): Walk['targets'] {
@@ -113,7 +113,7 @@ function follow(alias: Alias, walk: Walk): Node {
   const node = walk.targets.get(alias)
   walk.hasAliases = true
   if (!node)
-    throw new Refusal(
+    throw new YamlRefusal(
       `not YAML: Unresolved alias at line ${lineOf(alias, walk.parsed)}: set its anchor first, or put a value that begins with * in quotes`,
       lineOf(alias, walk.parsed),
     )
@@ -131,7 +131,7 @@ function enter(given: unknown, walk: Walk): unknown {
     (++walk.nodes > YAML_LIMITS.nodes && TOO_MANY) ||
     (walk.bytes > YAML_LIMITS.bytes && TOO_LARGE) ||
     (walk.open.size > YAML_LIMITS.depth && TOO_DEEP)
-  if (fault) throw new Refusal(walk.hasAliases ? `with its aliases expanded, it ${fault}` : fault)
+  if (fault) throw new YamlRefusal(walk.hasAliases ? `with its aliases expanded, it ${fault}` : fault)
   return node
 }
 

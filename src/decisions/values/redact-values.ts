@@ -80,7 +80,7 @@ function inBase64(secret: string, offset: number): string {
   return bytes.toString('base64').slice(Math.ceil((offset * 4) / 3), Math.floor((bytes.length * 4) / 3))
 }
 
-type Range = readonly [start: number, end: number]
+type TextRange = readonly [start: number, end: number]
 
 // Nodes shorten messages, and mask what follows a word such as `password` up to the next comma or space. Both may split a secret.
 const SHORTEST_PIECE = 8
@@ -88,22 +88,22 @@ const CUT_AFTER = /^(\r?\n| ?…| ?\.\.\.|\*\*\*|$)/
 const CUT_BEFORE = /(\n|… ?|\.\.\. ?|\*\*\*|^)$/
 const LONGEST_CUT = 4
 
-function findRanges(text: string, form: string): Range[] {
+function findRanges(text: string, form: string): TextRange[] {
   const isWordAt = (at: number) => /[A-Za-z0-9]/.test(text[at] ?? '')
   if (isShortSecret(form))
     return indicesOf(text, form)
-      .map((at): Range => [at, at + form.length])
+      .map((at): TextRange => [at, at + form.length])
       .filter(([start, end]) => !isWordAt(start - 1) && !isWordAt(end))
   // The scheme of a URL is a common word.
   const [scheme = ''] = /^\w+(:\/\/|%3A%2F%2F)/.exec(form) ?? []
   const [head, tail] = [form.slice(0, scheme.length + SHORTEST_PIECE), form.slice(-SHORTEST_PIECE)]
-  const heads = indicesOf(text, head).flatMap((start): Range[] => {
+  const heads = indicesOf(text, head).flatMap((start): TextRange[] => {
     let length = head.length
     while (length < form.length && text[start + length] === form[length]) length++
     const end = start + length
     return length === form.length || CUT_AFTER.test(text.slice(end, end + LONGEST_CUT)) ? [[start, end]] : []
   })
-  const tails = indicesOf(text, tail).flatMap((at): Range[] => {
+  const tails = indicesOf(text, tail).flatMap((at): TextRange[] => {
     const end = at + tail.length
     let length = tail.length
     while (length < form.length && text[end - length - 1] === form.at(-length - 1)) length++
@@ -120,7 +120,7 @@ function indicesOf(text: string, part: string): number[] {
 }
 
 /** Ranges that overlap become one mask. */
-function replaceRanges(text: string, ranges: readonly Range[]): string {
+function replaceRanges(text: string, ranges: readonly TextRange[]): string {
   let [redacted, done] = ['', 0]
   for (const [start, end] of ranges.toSorted(([one], [other]) => one - other)) {
     if (start >= done) redacted += `${text.slice(done, start)}***`

@@ -12,15 +12,21 @@ import {
   targetOf,
   titleOf,
 } from './look-up.ts'
-import { type Connection, evaluatePolicies, isOfRke2, isolating, OWN_NAMESPACE } from './network-policies.ts'
+import {
+  evaluatePolicies,
+  isOfRke2,
+  isolating,
+  OWN_NAMESPACE,
+  type PodConnection,
+} from './network-policies.ts'
 import { isHarmed } from './pod-problems.ts'
-import type { Problem, Scene } from './problem.ts'
+import type { DiagnosisInput, Problem } from './problem.ts'
 import type { Route } from './routes.ts'
 import { type Drop, isComplete, type Pod, type Policy } from './snapshot.ts'
 
 /** A connection that policies don't let through. */
-interface Blocked {
-  readonly connection: Connection
+interface BlockedTraffic {
+  readonly connection: PodConnection
   /** The pod whose policies block it, and the other end. */
   readonly pod: string
   readonly peer: string
@@ -37,8 +43,8 @@ const NO_POD = { namespace: '', labels: {} }
 const MAX_LINES = 5
 
 /** One problem for each pod and direction: from what Hubble has seen, and from the routes that the policies would not let through. */
-export function blockedProblems(scene: Scene, routes: readonly Route[]): Problem[] {
-  const groups = new Map<string, Blocked[]>()
+export function blockedProblems(scene: DiagnosisInput, routes: readonly Route[]): Problem[] {
+  const groups = new Map<string, BlockedTraffic[]>()
   for (const one of [
     ...routes.flatMap((route) => blockedRoute(scene, route)),
     ...scene.drops.flatMap((drop) => dropped(scene, drop)),
@@ -53,7 +59,7 @@ const portNamesOf = (pod: Pod | undefined, port: number) =>
   pod && portsOf(pod).flatMap(({ containerPort, name }) => (containerPort === port ? name : []))
 
 /** Hubble keeps only its last few thousand flows, and may be off. */
-function blockedRoute(scene: Scene, route: Route): Blocked[] {
+function blockedRoute(scene: DiagnosisInput, route: Route): BlockedTraffic[] {
   const { service, port: servicePort, client } = route
   const pods = service ? podsOf(scene, service).filter(({ ready, hostNetwork }) => ready && !hostNetwork) : []
   const [pod] = pods
@@ -63,7 +69,7 @@ function blockedRoute(scene: Scene, route: Route): Blocked[] {
   // A pod's own node always reaches it.
   const isOwnNode = (server: string) => nodesOf(pods).every((node) => node === server)
   if (client === 'api' && scene.nodes.every(({ isServer, name }) => !isServer || isOwnNode(name))) return []
-  const connection: Connection = {
+  const connection: PodConnection = {
     direction: 'ingress',
     pod,
     peer,
@@ -85,10 +91,10 @@ function blockedRoute(scene: Scene, route: Route): Blocked[] {
   ]
 }
 
-const findPod = ({ pods }: Scene, { namespace, pod: name }: Drop['from']) =>
+const findPod = ({ pods }: DiagnosisInput, { namespace, pod: name }: Drop['from']) =>
   pods.find((pod) => pod.namespace === namespace && pod.replicas.some((one) => one.name === name))
 
-function dropped(scene: Scene, drop: Drop): Blocked[] {
+function dropped(scene: DiagnosisInput, drop: Drop): BlockedTraffic[] {
   const { direction, from, to, port, protocol, at, deniedBy } = drop
   const [pod, peer] = direction === 'ingress' ? [to, from] : [from, to]
   const found = findPod(scene, pod)
@@ -99,7 +105,7 @@ function dropped(scene: Scene, drop: Drop): Blocked[] {
   // The check `policies` causes drops on purpose.
   const isOfTest = pod.namespace.startsWith('rke2-action-test-')
   if (isPassing || isInternal || isOfTest || at < createdAt) return []
-  const connection: Connection = {
+  const connection: PodConnection = {
     direction,
     pod,
     peer,
@@ -122,14 +128,14 @@ function dropped(scene: Scene, drop: Drop): Blocked[] {
 }
 
 /** Whether the client fails, and its log gives no other reason. Nobody means to keep a program from DNS. */
-function suffers(scene: Scene, client: Pod | undefined, peer: string): boolean {
+function suffers(scene: DiagnosisInput, client: Pod | undefined, peer: string): boolean {
   if (!client) return false
   if (peer === DNS && client.ready) return true
   const errors = errorsIn(logsOf(scene, client))
   return isHarmed(scene, client) && (!errors.length || errors.slice(-2).some(isAboutNetwork))
 }
 
-function describePeer(scene: Scene, peer: Drop['from'], port: number): string {
+function describePeer(scene: DiagnosisInput, peer: Drop['from'], port: number): string {
   const pod = findPod(scene, peer)
   if (peer.labels['k8s-app'] === 'kube-dns') return DNS
   if (pod) return isIngressController(pod) ? 'the ingress controller' : ownerOf(pod)
@@ -139,9 +145,9 @@ function describePeer(scene: Scene, peer: Drop['from'], port: number): string {
   return port === 6443 ? API : NODE
 }
 
-function toProblem(all: readonly Blocked[]): Problem[] {
+function toProblem(all: readonly BlockedTraffic[]): Problem[] {
   // Hubble sees the API server as a node.
-  const isRouted = ({ connection }: Blocked, peer: string) =>
+  const isRouted = ({ connection }: BlockedTraffic, peer: string) =>
     all.some(
       ({ route, connection: other, peer: known }) =>
         route && other.port === connection.port && (peer === NODE ? known === API : peer.endsWith(known)),
@@ -171,13 +177,17 @@ function toProblem(all: readonly Blocked[]): Problem[] {
   ]
 }
 
-function describeConnection({ connection: { direction, port, protocol }, peer, route }: Blocked): string {
+function describeConnection({
+  connection: { direction, port, protocol },
+  peer,
+  route,
+}: BlockedTraffic): string {
   const way =
     direction === 'ingress' ? `from ${peer} to ${protocol} ${port}` : `to ${peer} on ${protocol} ${port}`
   return route ? `Not allowed: ${way}, for ${route.from}` : `Hubble saw drops: ${way}`
 }
 
-function policyAdvice({ connection: { direction, port }, peer, policies, isDenied }: Blocked): string {
+function policyAdvice({ connection: { direction, port }, peer, policies, isDenied }: BlockedTraffic): string {
   if (policies.some(isOfRke2)) return OWN_NAMESPACE
   if (isDenied) return `Change its ${direction}Deny rule, which wins over all that allow.`
   if (peer === DNS) return 'Allow egress to UDP and TCP 53 in kube-system.'

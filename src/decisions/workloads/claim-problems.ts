@@ -1,18 +1,18 @@
 import { listNames } from '../../runtime/name-ranges.ts'
 import { eventsOf, ownerOf, pathOf, subjectOf } from './look-up.ts'
 import { chooseClass } from './object-problems.ts'
-import { type Problem, type Scene, shortenMessage } from './problem.ts'
+import { type DiagnosisInput, type Problem, shortenMessage } from './problem.ts'
 import { findFailedRelease } from './releases.ts'
 import { isComplete } from './snapshot.ts'
 
-type Claim = Scene['claims'][number]
+type Claim = DiagnosisInput['claims'][number]
 
 // The time that a provisioner gets.
 const PATIENCE_SECONDS = 25
 const UNUSED = ['no pod mounts it', 'It is bound only when a pod mounts it, and helm --wait waits for that.']
 
 /** Claims that are not bound, with the pods that wait for them. */
-export const claimProblems = (scene: Scene): Problem[] =>
+export const claimProblems = (scene: DiagnosisInput): Problem[] =>
   scene.claims.flatMap((claim): Problem[] => {
     const { phase, namespace, name } = claim
     if (phase === 'Bound') return []
@@ -31,7 +31,7 @@ export const claimProblems = (scene: Scene): Problem[] =>
   })
 
 /** Why a claim is not bound, in a few words, and then the details. Undefined if nothing is wrong with it. */
-export function explainClaim(scene: Scene, claim: Claim): string[] | undefined {
+export function explainClaim(scene: DiagnosisInput, claim: Claim): string[] | undefined {
   if (claim.phase === 'Bound') return undefined
   const events = eventsOf(scene, claim)
   const warning = shortenMessage(events.find(({ isWarning }) => isWarning)?.message ?? '')
@@ -51,7 +51,11 @@ export function explainClaim(scene: Scene, claim: Claim): string[] | undefined {
 }
 
 /** Volumes that are created by hand need no StorageClass object. */
-function explainVolumes({ freeVolumes }: Scene, claim: Claim, lacksClass: boolean): string[] | undefined {
+function explainVolumes(
+  { freeVolumes }: DiagnosisInput,
+  claim: Claim,
+  lacksClass: boolean,
+): string[] | undefined {
   const { className, volume } = claim
   const candidates = freeVolumes.filter((free) =>
     volume

@@ -1,5 +1,5 @@
 import { shortenMessage } from './problem.ts'
-import type { Condition } from './snapshot.ts'
+import type { StatusCondition } from './snapshot.ts'
 
 // The API doesn't say whether True is good, so the name of a condition has to. Ready, Stalled and
 // Reconciling mean what they do in kstatus (kubernetes-sigs/cli-utils).
@@ -15,7 +15,7 @@ const MAY_BE_NORMAL =
   /^\w*(Disabled|Paused|Suspended|Hibernat|Stopped|NotConfigured|NotRequired|ScaledToZero|Progress(ing)?\b|Reconciling)|did not receive metrics|no metrics returned/
 
 /** `wrong` if the object says that it doesn't work, `doubtful` if that may be normal, and otherwise undefined. */
-export function judgeCondition(condition: Condition): 'wrong' | 'doubtful' | undefined {
+export function judgeCondition(condition: StatusCondition): 'wrong' | 'doubtful' | undefined {
   const { type, status, reason, message } = condition
   const isTrouble = TROUBLE.test(type)
   const wrongStatus = isTrouble && !/^No[A-Z]/.test(type) ? 'True' : 'False'
@@ -40,9 +40,9 @@ export function judgePhase(phase: string): 'wrong' | 'doubtful' | undefined {
 }
 
 /** Whether the condition says that the object as a whole works. */
-export const isGood = ({ type, status }: Condition): boolean =>
+export const isGood = ({ type, status }: StatusCondition): boolean =>
   status === 'True' && /^(Ready|Available|Complete|Succeeded|ScalingActive)$/.test(type)
 
 /** `Ready=False (DependencyMissing): no provider was found` */
-export const describeCondition = ({ type, status, reason, message }: Condition): string =>
+export const describeCondition = ({ type, status, reason, message }: StatusCondition): string =>
   `${type}=${status}${reason && ` (${reason})`}${message && `: ${shortenMessage(message)}`}`

@@ -6,12 +6,12 @@ import { errorsIn, logsOf, quote, quoteLogs } from './log-errors.ts'
 import { eventsOf, isActive, ownerOf, titleOf } from './look-up.ts'
 import { messageAdvice } from './message-advice.ts'
 import { isolating } from './network-policies.ts'
-import { type Scene, type Standing, shortenMessage } from './problem.ts'
+import { type DiagnosisInput, type Standing, shortenMessage } from './problem.ts'
 import { schedulingAdvice, schedulingReasons } from './scheduling-advice.ts'
 import { type Container, type Event, isComplete, type Pod } from './snapshot.ts'
 
 /** What is wrong with a pod. */
-export interface Trouble {
+export interface PodProblem {
   /** `cannot-start` is a cause. A pod that crashes or waits may suffer from something else. */
   readonly state: 'cannot-start' | 'crashes' | 'waits' | 'starting'
   /** Follows the name of its owner. */
@@ -28,7 +28,7 @@ const RECENT_SECONDS = 60
 const START_SECONDS = 5
 
 /** Undefined if the pod works, has done its work, or is on its way out. */
-export function explainPod(scene: Scene, pod: Pod): Trouble | undefined {
+export function explainPod(scene: DiagnosisInput, pod: Pod): PodProblem | undefined {
   if (pod.deletedAt || pod.phase === 'Succeeded') return undefined
   if (pod.reason === 'Unschedulable') return unschedulable(scene, pod)
   if (pod.reason === 'SchedulingGated') return gated('scheduling', pod)
@@ -46,7 +46,7 @@ export function explainPod(scene: Scene, pod: Pod): Trouble | undefined {
 }
 
 /** A pod's status loses the last end of a container when the kubelet collects that container as garbage. */
-function withLastEnd({ history }: Scene, pod: Pod, container: Container): Container {
+function withLastEnd({ history }: DiagnosisInput, pod: Pod, container: Container): Container {
   if (container.end || !container.restarts) return container
   const [end] = (history?.ends ?? [])
     .filter(
@@ -63,13 +63,13 @@ const gated = (kind: string, { gates }: Pod) =>
     'Install the controller that opens it, or remove the gate.',
   )
 
-const cannotStart = (what: string, message: string, next = messageAdvice(message)): Trouble => ({
+const cannotStart = (what: string, message: string, next = messageAdvice(message)): PodProblem => ({
   state: 'cannot-start',
   what,
   details: [shortenMessage(message), next],
 })
 
-function unschedulable({ nodes, pods, claims }: Scene, pod: Pod): Trouble {
+function unschedulable({ nodes, pods, claims }: DiagnosisInput, pod: Pod): PodProblem {
   const { message, containers } = pod
   const replicas = pods.reduce(
     (sum, other) => sum + (isActive(other) && ownerOf(other) === ownerOf(pod) ? other.count : 0),
@@ -94,7 +94,7 @@ function unschedulable({ nodes, pods, claims }: Scene, pod: Pod): Trouble {
 }
 
 /** Only an event says why the kubelet can't create a pod's sandbox, or mount its volumes. */
-function notStarted(scene: Scene, pod: Pod): Trouble {
+function notStarted(scene: DiagnosisInput, pod: Pod): PodProblem {
   const events = pod.phase === 'Pending' ? eventsOf(scene, pod) : []
   const warning = events.find(({ isWarning, reason }) => isWarning && reason !== 'FailedScheduling')
   if (warning) return cannotStart(`can’t start (${warning.reason})`, warning.message)
@@ -109,12 +109,12 @@ function notStarted(scene: Scene, pod: Pod): Trouble {
 }
 
 /** A container may fail because of what another one of its pod has failed to do. */
-const quoteSidecars = (scene: Scene, pod: Pod, failing: string): string[] =>
+const quoteSidecars = (scene: DiagnosisInput, pod: Pod, failing: string): string[] =>
   pod.containers.flatMap(({ name }) =>
     name === failing ? [] : quote(`From the log of ${name}:`, errorsIn(logsOf(scene, pod, name))),
   )
 
-function explainContainer(scene: Scene, pod: Pod, container: Container): Trouble | undefined {
+function explainContainer(scene: DiagnosisInput, pod: Pod, container: Container): PodProblem | undefined {
   const { name, image, reason, message, state, ready, isInit } = container
   const events = eventsOf(scene, pod)
   if (reason === 'InvalidImageName') return cannotStart(`has the invalid image name ${image}`, message, '')
@@ -151,7 +151,7 @@ function explainContainer(scene: Scene, pod: Pod, container: Container): Trouble
 /** containerd wraps the registry's answer in several errors that each repeat the image's name. */
 const pullError = (message: string): string => message.replace(/^.*failed to resolve \w+ "[^"]*": /, '')
 
-function explainEnd(scene: Scene, pod: Pod, container: Container): Trouble | undefined {
+function explainEnd(scene: DiagnosisInput, pod: Pod, container: Container): PodProblem | undefined {
   const { name, end, restarts, memoryLimit, isInit, state } = container
   if (!end || (isInit && state === 'terminated' && !end.exitCode)) return undefined
   const standing = state === 'running' ? judgeRestart(scene, container, end) : 'cause'
@@ -168,7 +168,12 @@ function explainEnd(scene: Scene, pod: Pod, container: Container): Trouble | und
   return { ...crash, details: [...crash.details, suspectPolicies(scene, pod)] }
 }
 
-const crashed = ({ name, restarts }: Container, end: End, standing: Standing, words: string[]): Trouble => ({
+const crashed = (
+  { name, restarts }: Container,
+  end: End,
+  standing: Standing,
+  words: string[],
+): PodProblem => ({
   state: 'crashes',
   standing,
   what: `${standing === 'cause' ? 'crashes' : 'crashed'}: the container ${name} exited with code ${end.exitCode}${restarts ? `, after ${pluralize(restarts, 'restart')}` : ''}`,
@@ -182,7 +187,7 @@ const crashed = ({ name, restarts }: Container, end: End, standing: Standing, wo
 })
 
 /** A container can be ready between two crashes. It has recovered once it has clearly outlived its last run. */
-function judgeRestart({ now }: Scene, container: Container, end: End): Standing {
+function judgeRestart({ now }: DiagnosisInput, container: Container, end: End): Standing {
   const { ready, restarts, startedAt } = container
   const lasted = end.startedAt ? end.at - end.startedAt : 0
   const isRecent = now - end.at <= RECENT_SECONDS
@@ -193,13 +198,13 @@ function judgeRestart({ now }: Scene, container: Container, end: End): Standing 
 }
 
 /** Only Hubble knows whether they are to blame. */
-function suspectPolicies(scene: Scene, pod: Pod): string {
+function suspectPolicies(scene: DiagnosisInput, pod: Pod): string {
   const policies = isComplete(scene, 'drops') ? [] : isolating(scene, pod, 'egress')
   const names = listNames(policies.map(titleOf))
   return names && `Its connections are restricted by ${names}. Hubble could not be asked what was dropped.`
 }
 
-const outOfMemory = (name: string, limit: string, words: readonly string[]): Trouble => ({
+const outOfMemory = (name: string, limit: string, words: readonly string[]): PodProblem => ({
   state: 'cannot-start',
   what: `ran out of memory: the container ${name} was OOMKilled`,
   details: [
@@ -209,7 +214,7 @@ const outOfMemory = (name: string, limit: string, words: readonly string[]): Tro
 })
 
 /** The kubelet says "Container app failed liveness probe, will be restarted". */
-function explainKill(events: readonly Event[], container: string): Trouble | undefined {
+function explainKill(events: readonly Event[], container: string): PodProblem | undefined {
   const [, name, kind = ''] =
     events
       .map(({ message }) => /^Container (\S+) failed (liveness|startup) probe/.exec(message))

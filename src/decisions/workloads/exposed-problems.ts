@@ -2,11 +2,11 @@ import { advice } from '../../runtime/advice.ts'
 import { listNames } from '../../runtime/name-ranges.ts'
 import { settingOf } from '../../runtime/next-step.ts'
 import { isActive, nodesOf, ownerOf, pathOf, portsOf } from './look-up.ts'
-import type { Problem, Scene } from './problem.ts'
+import type { DiagnosisInput, Problem } from './problem.ts'
 import { isComplete } from './snapshot.ts'
 
 /** The ports of `expose` on which nothing listens. A Service behind one is followed with the other routes. */
-export function exposedProblems(scene: Scene): Problem[] {
+export function exposedProblems(scene: DiagnosisInput): Problem[] {
   if (!isComplete(scene, 'pods', 'services')) return []
   return scene.exposed.flatMap(({ port, nodes, isHealthy }) => {
     if (isHealthy || scene.services.some(({ ports }) => ports.some(({ nodePort }) => nodePort === port)))
@@ -36,7 +36,7 @@ export function exposedProblems(scene: Scene): Problem[] {
 }
 
 /** For a Service that has the number as its own port, as k3d would need it. Empty without one. */
-function serviceAdvice({ services }: Scene, wanted: number): string {
+function serviceAdvice({ services }: DiagnosisInput, wanted: number): string {
   const service = services.find(
     ({ type, ports }) => type !== 'ClusterIP' && ports.some(({ port }) => port === wanted),
   )

@@ -6,7 +6,7 @@ import { withObservedHosts } from './logged-addresses.ts'
 import { titleOf } from './look-up.ts'
 import { addressProblems, nodeProblems, refusalProblems, verdictProblems } from './object-problems.ts'
 import { podProblems } from './pod-problems.ts'
-import { type Problem, type Scene, sortProblems, weaker } from './problem.ts'
+import { type DiagnosisInput, type Problem, sortProblems, weaker } from './problem.ts'
 import { withReleases } from './release-problems.ts'
 import { rewind } from './rewind.ts'
 import { rolloutProblems } from './rollout-problems.ts'
@@ -16,7 +16,7 @@ import { statusProblems } from './status-problems.ts'
 import { withWarnings } from './warning-problems.ts'
 
 /** Everything that is or was wrong: causes, then suspects, then trouble that has passed, and each once. */
-export function findProblems(scene: Scene): Problem[] {
+export function findProblems(scene: DiagnosisInput): Problem[] {
   const present = explain(scene)
   const past = explainDeleted(scene, present)
   // What a release has waited for says more than the release.
@@ -35,7 +35,7 @@ export function findProblems(scene: Scene): Problem[] {
 }
 
 /** What objects state is kept in their own words, unless a rule explains it. */
-function explain(given: Scene): Problem[] {
+function explain(given: DiagnosisInput): Problem[] {
   const scene = withObservedHosts(given)
   const stated = [...statusProblems(scene), ...rolloutProblems(scene)]
   const explained = applyRules(scene)
@@ -66,7 +66,7 @@ function withSuspect(symptom: Problem, all: readonly Problem[]): Problem {
   }
 }
 
-function applyRules(scene: Scene): Problem[] {
+function applyRules(scene: DiagnosisInput): Problem[] {
   const routes = routesOf(scene)
   return [
     ...verdictProblems(scene),
@@ -88,7 +88,7 @@ const isExplained = ({ about: [subject], standing }: Problem, others: readonly P
       other.about.some((object) => subject && titleOf(object) === titleOf(subject)),
   )
 
-function explainDeleted(scene: Scene, present: readonly Problem[]): Problem[] {
+function explainDeleted(scene: DiagnosisInput, present: readonly Problem[]): Problem[] {
   const known = new Set(present.map(({ standing, title }) => `${standing} ${title}`))
   return rewind(scene).flatMap(({ namespace, scene: past, standing, note }) =>
     explain(past)
@@ -107,7 +107,7 @@ function explainDeleted(scene: Scene, present: readonly Problem[]): Problem[] {
 }
 
 /** A deleted test pod may show the fault of a Service or a policy that is still there. */
-const exists = ({ services, policies }: Scene, { about: [subject] }: Problem): boolean =>
+const exists = ({ services, policies }: DiagnosisInput, { about: [subject] }: Problem): boolean =>
   [...policies, ...services.map((service) => ({ ...service, kind: 'Service' }))].some(
     (object) => subject && titleOf(object) === titleOf(subject),
   )

@@ -1,5 +1,5 @@
 import { settingOf } from '../../runtime/next-step.ts'
-import { type Scene, shortenMessage } from './problem.ts'
+import { type DiagnosisInput, shortenMessage } from './problem.ts'
 import type { Pod, PodLog } from './snapshot.ts'
 
 const MAX_ERRORS = 4
@@ -25,7 +25,7 @@ function isError(line: string): boolean {
 
 export const isWarning = (line: string): boolean => /\b(warn|wrn)/i.test(line)
 
-interface Line {
+interface ContainerLogLine {
   readonly text: string
   /** The same for lines that differ only in times, counters and ids. */
   readonly shape: string
@@ -33,9 +33,9 @@ interface Line {
 }
 
 // Many rules read the same logs, which may have a megabyte.
-const parsed = new WeakMap<PodLog, Line[]>()
+const parsed = new WeakMap<PodLog, ContainerLogLine[]>()
 
-function parseLog(log: PodLog): Line[] {
+function parseLog(log: PodLog): ContainerLogLine[] {
   const lines =
     parsed.get(log) ??
     log.text
@@ -51,11 +51,11 @@ function parseLog(log: PodLog): Line[] {
   return lines
 }
 
-const linesOf = (logs: readonly PodLog[]): Line[] =>
+const linesOf = (logs: readonly PodLog[]): ContainerLogLine[] =>
   logs.toSorted((first, second) => Number(second.previous) - Number(first.previous)).flatMap(parseLog)
 
 /** Each kind of line once, where it stood last, with how often it was there. */
-function distinct(lines: readonly Line[]): string[] {
+function distinct(lines: readonly ContainerLogLine[]): string[] {
   const kinds = new Map<string, { text: string; count: number }>()
   for (const { text, shape } of lines) {
     const count = (kinds.get(shape)?.count ?? 0) + 1
@@ -68,7 +68,7 @@ function distinct(lines: readonly Line[]): string[] {
 }
 
 /** The logs of a pod and its replicas, or of one of their containers. */
-export const logsOf = ({ logs }: Scene, pod: Pod, container?: string): PodLog[] =>
+export const logsOf = ({ logs }: DiagnosisInput, pod: Pod, container?: string): PodLog[] =>
   logs.filter(
     (log) =>
       log.namespace === pod.namespace &&
@@ -85,7 +85,7 @@ export function errorsIn(logs: readonly PodLog[]): string[] {
 }
 
 /** The errors of a pod that works, unless its log goes on to say that they are over. */
-export function lastingErrors(scene: Scene, pod: Pod): string[] {
+export function lastingErrors(scene: DiagnosisInput, pod: Pod): string[] {
   const isOver = (log: PodLog) => {
     const lines = parseLog(log)
     const end = lines.findLastIndex((line) => line.isError) + 1
@@ -101,13 +101,13 @@ export const quote = (heading: string, lines: readonly string[]): string[] =>
 export const quoteLine = (line: string): string => `| ${line}`
 
 /** Says which value of `logs-of` covers a namespace. One that a test tool deletes has a new name each time. */
-export function askForLogs({ history }: Scene, namespace: string): string {
+export function askForLogs({ history }: DiagnosisInput, namespace: string): string {
   const isTemporary = history?.namespaces.some(({ name }) => name === namespace)
   return settingOf('logs-of', isTemporary ? "'*'" : namespace)
 }
 
 /** What a person would pick from the logs of a failing pod: its errors, and how it ends. */
-export function quoteLogs(scene: Scene, pod: Pod, container?: string): string[] {
+export function quoteLogs(scene: DiagnosisInput, pod: Pod, container?: string): string[] {
   const logs = logsOf(scene, pod, container)
   const isAsked = scene.logsOf?.some((name) => name === '*' || name === pod.namespace)
   if (!logs.length) return isAsked ? [] : [`For its log, set ${askForLogs(scene, pod.namespace)}.`]

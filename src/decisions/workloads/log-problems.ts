@@ -10,7 +10,7 @@ import {
   subjectOf,
 } from './look-up.ts'
 import { messageAdvice } from './message-advice.ts'
-import type { Problem, Scene, Subject } from './problem.ts'
+import type { DiagnosisInput, Problem, Subject } from './problem.ts'
 import type { Pod } from './snapshot.ts'
 
 const MAX_PEERS = 2
@@ -22,7 +22,7 @@ const works = (pod: Pod) =>
   (pod.ready || pod.phase === 'Succeeded') && !pod.deletedAt && !isPartOfRke2(subjectOf(pod))
 
 /** Errors in the logs of pods that work. Healthy programs log errors too, so these are only suspects. */
-export const logProblems = (scene: Scene): Problem[] => [
+export const logProblems = (scene: DiagnosisInput): Problem[] => [
   ...ingressProblems(scene),
   ...scene.pods
     .filter(works)
@@ -48,7 +48,7 @@ export const logProblems = (scene: Scene): Problem[] => [
 ]
 
 /** An Ingress has no conditions, so its controller can only log what is wrong with it. */
-function ingressProblems(scene: Scene): Problem[] {
+function ingressProblems(scene: DiagnosisInput): Problem[] {
   const [log] = scene.pods
     .filter(isIngressController)
     .flatMap((pod) => logsOf(scene, pod).filter(({ previous }) => !previous))
@@ -66,7 +66,7 @@ function ingressProblems(scene: Scene): Problem[] {
   })
 }
 
-function quoteErrors(scene: Scene, pod: Pod, heading: string): string[] {
+function quoteErrors(scene: DiagnosisInput, pod: Pod, heading: string): string[] {
   const errors = lastingErrors(scene, pod)
   if (!errors.length) return []
   return [
@@ -77,14 +77,14 @@ function quoteErrors(scene: Scene, pod: Pod, heading: string): string[] {
 }
 
 /** The errors of the pods that a pod uses, also indirectly: a client often learns less than the server logs. */
-export const quotePeers = (scene: Scene, pod: Pod): string[] =>
+export const quotePeers = (scene: DiagnosisInput, pod: Pod): string[] =>
   peersOf(scene, pod)
     .map((peer) => quoteErrors(scene, peer, `It uses ${ownerOf(peer)}, which logs:`))
     .filter((lines) => lines.length)
     .slice(0, MAX_PEERS)
     .flat()
 
-function peersOf(scene: Scene, pod: Pod): Pod[] {
+function peersOf(scene: DiagnosisInput, pod: Pod): Pod[] {
   if (!scene.logs.length) return []
   const reached = new Set([pod])
   for (const client of reached) {
@@ -96,7 +96,7 @@ function peersOf(scene: Scene, pod: Pod): Pod[] {
 }
 
 /** What the controllers of a custom resource log. Only their names and their logs show which pods those are. */
-export function quoteControllers(scene: Scene, { kind, namespace }: Subject): string[] {
+export function quoteControllers(scene: DiagnosisInput, { kind, namespace }: Subject): string[] {
   const mentions = (pod: Pod) =>
     logsOf(scene, pod).some(({ text }) => text.toLowerCase().includes(kind.toLowerCase()))
   const score = (pod: Pod) => 2 * Number(mentions(pod)) + Number(pod.namespace === namespace)

@@ -2,7 +2,7 @@ import { listNames } from '../../runtime/name-ranges.ts'
 import { dependenciesOf, NO_LINKS } from './dependencies.ts'
 import { errorsIn, logsOf } from './log-errors.ts'
 import { findService, pathOf, selects, serviceNamed } from './look-up.ts'
-import type { Scene } from './problem.ts'
+import type { DiagnosisInput } from './problem.ts'
 import { isComplete, type Pod } from './snapshot.ts'
 
 /** Whether a line of a log is about reaching another program. */
@@ -27,7 +27,7 @@ const addressesIn = (errors: readonly string[]) =>
     .map(([, host = '', port]) => ({ host, port: Number(port) }))
 
 /** Adds the hosts that containers connect to, have in ConfigMaps and Secrets, or name in their errors. */
-export const withObservedHosts = (scene: Scene): Scene => ({
+export const withObservedHosts = (scene: DiagnosisInput): DiagnosisInput => ({
   ...scene,
   pods: scene.pods.map((pod) => {
     const used = dependenciesOf(scene, scene.links ?? NO_LINKS, pod).flatMap(({ service }) =>
@@ -42,7 +42,7 @@ export const withObservedHosts = (scene: Scene): Scene => ({
 })
 
 /** Says which Service, or port of one, a pod names that does not exist. Empty if there is none. */
-export function describeWrongAddress(scene: Scene, pod: Pod): string {
+export function describeWrongAddress(scene: DiagnosisInput, pod: Pod): string {
   if (!isComplete(scene, 'services')) return ''
   const errors = errorsIn(logsOf(scene, pod))
   const hasInit = pod.containers.some(({ isInit, ready }) => isInit && !ready)
@@ -58,7 +58,11 @@ export function describeWrongAddress(scene: Scene, pod: Pod): string {
   return fault ? `${logged.length ? 'Its log' : 'Its command or a variable'} names ${fault}` : ''
 }
 
-function explainAddress(scene: Scene, pod: Pod, { host, port }: { host: string; port: number }): string {
+function explainAddress(
+  scene: DiagnosisInput,
+  pod: Pod,
+  { host, port }: { host: string; port: number },
+): string {
   const named = serviceNamed(scene, host, pod.namespace)
   if (!named) return ''
   const service = findService(scene, named.namespace, named.name)
@@ -79,7 +83,10 @@ function explainAddress(scene: Scene, pod: Pod, { host, port }: { host: string; 
 }
 
 /** Says which Services exist, for a name that is not among them. */
-export function suggestService({ services }: Scene, wanted: { namespace: string; name: string }): string {
+export function suggestService(
+  { services }: DiagnosisInput,
+  wanted: { namespace: string; name: string },
+): string {
   if (/^(kube-dns|coredns)$/.test(wanted.name))
     return 'On RKE2, the Service of DNS is rke2-coredns-rke2-coredns in kube-system.'
   const names = services.flatMap(({ namespace, name }) => (namespace === wanted.namespace ? name : []))

@@ -1,8 +1,8 @@
 import { matchesLabels } from '../placement/selectors.ts'
 import type { Subject } from './problem.ts'
-import type { Event, Owner, Pod, Selector, Service, ServicePort, Snapshot } from './snapshot.ts'
+import type { Event, OwnerReference, Pod, Selector, Service, ServicePort, Snapshot } from './snapshot.ts'
 
-type Labels = Readonly<Record<string, string>>
+type ObjectLabels = Readonly<Record<string, string>>
 
 export const SYSTEM = 'kube-system'
 
@@ -20,11 +20,14 @@ export const ownerOf = ({ namespace, owner }: Pick<Pod, 'namespace' | 'owner'>):
 /** Problems are reported for a pod's owner. */
 export const subjectOf = ({ namespace, owner }: Pod): Subject => ({ ...owner, namespace })
 
-export const findOwner = ({ owners }: Snapshot, { namespace, owner }: Pod): Owner | undefined =>
+export const findOwner = ({ owners }: Snapshot, { namespace, owner }: Pod): OwnerReference | undefined =>
   owners.find((own) => own.namespace === namespace && own.kind === owner.kind && own.name === owner.name)
 
 /** Whether a later Job of the same CronJob has succeeded. */
-export const isSuperseded = ({ owners }: Snapshot, { namespace, parent, createdAt }: Owner): boolean =>
+export const isSuperseded = (
+  { owners }: Snapshot,
+  { namespace, parent, createdAt }: OwnerReference,
+): boolean =>
   parent !== '' &&
   owners.some(
     (job) =>
@@ -40,7 +43,7 @@ export const isPartOfRke2 = ({ namespace, name }: Omit<Subject, 'kind'>): boolea
     ))
 
 /** Evaluates a label selector. Cilium's policies may put the label's source before a key. */
-export const matches = (selector: Selector, labels: Labels): boolean =>
+export const matches = (selector: Selector, labels: ObjectLabels): boolean =>
   matchesLabels(labels, selector, (key) => key.replace(/^(k8s|any):/, ''))
 
 /** Whether the pod runs, or is yet to. */
@@ -49,7 +52,7 @@ export const isActive = ({ phase, deletedAt }: Pod): boolean =>
 
 export function selects(
   { namespace, selector }: Service,
-  of: { namespace: string; labels: Labels },
+  of: { namespace: string; labels: ObjectLabels },
 ): boolean {
   const keys = of.namespace === namespace ? Object.keys(selector) : []
   return keys.length > 0 && keys.every((key) => of.labels[key] === selector[key])

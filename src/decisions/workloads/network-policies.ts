@@ -2,16 +2,16 @@ import { matches } from './look-up.ts'
 import type { Drop, Policy, Snapshot } from './snapshot.ts'
 
 /** One end of a connection. Without a namespace it is no pod. */
-export interface Peer {
+export interface PolicyPeer {
   readonly namespace: string
   readonly labels: Readonly<Record<string, string>>
 }
 
-export interface Connection {
+export interface PodConnection {
   readonly direction: Drop['direction']
   /** The pod whose policies decide: the target for ingress, the client for egress. */
-  readonly pod: Peer
-  readonly peer: Peer
+  readonly pod: PolicyPeer
+  readonly peer: PolicyPeer
   readonly port: number
   readonly protocol: string
   /** The names that the target's containers have for the port; undefined if unknown. */
@@ -19,7 +19,7 @@ export interface Connection {
 }
 
 /** The policies that restrict a pod in one direction. */
-export const isolating = ({ policies }: Snapshot, pod: Peer, direction: Drop['direction']): Policy[] =>
+export const isolating = ({ policies }: Snapshot, pod: PolicyPeer, direction: Drop['direction']): Policy[] =>
   policies.filter(
     (policy) =>
       policy[direction] &&
@@ -33,7 +33,7 @@ export const isolating = ({ policies }: Snapshot, pod: Peer, direction: Drop['di
  */
 export function evaluatePolicies(
   snapshot: Snapshot,
-  connection: Connection,
+  connection: PodConnection,
 ): 'allowed' | 'denied' | 'unknown' {
   const { direction, pod, peer, port, protocol, portNames } = connection
   const policies = isolating(snapshot, pod, direction)

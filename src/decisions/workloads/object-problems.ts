@@ -2,13 +2,13 @@ import { advice } from '../../runtime/advice.ts'
 import { listNames } from '../../runtime/name-ranges.ts'
 import { settingOf } from '../../runtime/next-step.ts'
 import { eventsOf, pathOf } from './look-up.ts'
-import { type Problem, type Scene, type Standing, shortenMessage } from './problem.ts'
+import { type DiagnosisInput, type Problem, type Standing, shortenMessage } from './problem.ts'
 import { refusalLines, refusalOf } from './refusals.ts'
 import { findFailedRelease, isRolledBack } from './releases.ts'
 import type { Event, Service } from './snapshot.ts'
 
 /** A drill heals what it breaks, so the cluster no longer shows why it failed. */
-export const verdictProblems = ({ verdict }: Scene): Problem[] =>
+export const verdictProblems = ({ verdict }: DiagnosisInput): Problem[] =>
   verdict
     ? [
         {
@@ -21,7 +21,7 @@ export const verdictProblems = ({ verdict }: Scene): Problem[] =>
       ]
     : []
 
-export const nodeProblems = ({ nodes }: Scene): Problem[] =>
+export const nodeProblems = ({ nodes }: DiagnosisInput): Problem[] =>
   nodes
     .filter(({ faults }) => faults.length)
     .map(({ name, faults, message }) => ({
@@ -33,7 +33,7 @@ export const nodeProblems = ({ nodes }: Scene): Problem[] =>
     }))
 
 /** From events, which outlast an owner that Helm has deleted or rolled back. */
-export function refusalProblems(scene: Scene): Problem[] {
+export function refusalProblems(scene: DiagnosisInput): Problem[] {
   const last = new Map(
     scene.events.toReversed().flatMap((one) => (one.reason === 'FailedCreate' ? [[one.uid, one]] : [])),
   )
@@ -54,7 +54,7 @@ export function refusalProblems(scene: Scene): Problem[] {
   })
 }
 
-function judgeRefusal(scene: Scene, event: Event): Standing | undefined {
+function judgeRefusal(scene: DiagnosisInput, event: Event): Standing | undefined {
   // A namespace that is being deleted refuses every pod, and a CronJob creates none.
   if (event.kind === 'CronJob' || /being terminated/.test(event.message)) return undefined
   const createdAt = eventsOf(scene, event).find(({ reason }) => reason === 'SuccessfulCreate')?.lastAt ?? -1
@@ -74,7 +74,7 @@ export const chooseClass = (field: string, classes: readonly string[], provider:
     : `The cluster has no class at all. Install ${provider}.`
 
 /** Services of type LoadBalancer without an address. */
-export const addressProblems = (scene: Scene): Problem[] =>
+export const addressProblems = (scene: DiagnosisInput): Problem[] =>
   scene.services
     .filter(({ type, addresses }) => type === 'LoadBalancer' && !addresses.length)
     .map((service) => {

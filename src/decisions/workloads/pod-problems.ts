@@ -1,6 +1,6 @@
 import { listNames } from '../../runtime/name-ranges.ts'
 import { explainClaim } from './claim-problems.ts'
-import { explainPod, type Trouble } from './explain-pod.ts'
+import { explainPod, type PodProblem } from './explain-pod.ts'
 import { quotePeers } from './log-problems.ts'
 import { describeWrongAddress } from './logged-addresses.ts'
 import {
@@ -17,12 +17,12 @@ import {
   servicesUsedBy,
   subjectOf,
 } from './look-up.ts'
-import { type Problem, type Scene, type Standing, weaker } from './problem.ts'
+import { type DiagnosisInput, type Problem, type Standing, weaker } from './problem.ts'
 import { findFailedRelease } from './releases.ts'
 import { describeDeadlock } from './rollout-problems.ts'
 import type { Pod } from './snapshot.ts'
 
-interface Troubled extends Trouble {
+interface Troubled extends PodProblem {
   readonly pod: Pod
   readonly standing: Standing
   /** The owners of the pods that it needs, and that are not ready. */
@@ -30,7 +30,7 @@ interface Troubled extends Trouble {
 }
 
 /** One problem for each owner of pods. A pod that only waits for another one is named with that. */
-export function podProblems(scene: Scene): Problem[] {
+export function podProblems(scene: DiagnosisInput): Problem[] {
   const troubled = scene.pods.flatMap((pod): Troubled[] => {
     const trouble = isExplainedElsewhere(scene, pod) ? undefined : explainPod(scene, pod)
     if (!trouble) return []
@@ -43,7 +43,7 @@ export function podProblems(scene: Scene): Problem[] {
       },
     ]
   })
-  const states: readonly Trouble['state'][] = ['cannot-start', 'crashes', 'waits', 'starting']
+  const states: readonly PodProblem['state'][] = ['cannot-start', 'crashes', 'waits', 'starting']
   const worst = troubled
     .toSorted((one, other) => states.indexOf(one.state) - states.indexOf(other.state))
     .toSorted((first, second) => Number(first.standing !== 'cause') - Number(second.standing !== 'cause'))
@@ -63,7 +63,7 @@ export function podProblems(scene: Scene): Problem[] {
 }
 
 /** A Job may succeed at a later attempt. A claim or a node that is at fault has its own problem. */
-function isExplainedElsewhere(scene: Scene, pod: Pod): boolean {
+function isExplainedElsewhere(scene: DiagnosisInput, pod: Pod): boolean {
   const { claims, nodes, history } = scene
   const { namespace, owner } = pod
   const lost = nodes.flatMap(({ name, faults }) => (faults.includes('NotReady') ? name : []))
@@ -79,7 +79,7 @@ function isExplainedElsewhere(scene: Scene, pod: Pod): boolean {
   )
 }
 
-const unreadyNeeds = (scene: Scene, pod: Pod, { state }: Trouble): string[] =>
+const unreadyNeeds = (scene: DiagnosisInput, pod: Pod, { state }: PodProblem): string[] =>
   state === 'cannot-start'
     ? []
     : servicesUsedBy(scene, pod).flatMap((service) => {
@@ -87,7 +87,12 @@ const unreadyNeeds = (scene: Scene, pod: Pod, { state }: Trouble): string[] =>
         return behind.some(({ ready }) => ready) ? [] : behind.map(ownerOf)
       })
 
-function toProblem(scene: Scene, one: Troubled, same: readonly Pod[], waiters: readonly Pod[]): Problem {
+function toProblem(
+  scene: DiagnosisInput,
+  one: Troubled,
+  same: readonly Pod[],
+  waiters: readonly Pod[],
+): Problem {
   const { pod, what, details, needs, state } = one
   const missing = state === 'crashes' || state === 'waits' ? describeWrongAddress(scene, pod) : ''
   const hooks = scene.webhooks.filter(({ namespace, service }) => {
@@ -127,7 +132,7 @@ function kindOf({ pod, state, needs }: Troubled, lacksService: boolean): Problem
   return needs.length || isTest || state === 'starting' ? 'symptom' : 'failing'
 }
 
-function standingOf(scene: Scene, pod: Pod, { state, standing = 'cause' }: Trouble): Standing {
+function standingOf(scene: DiagnosisInput, pod: Pod, { state, standing = 'cause' }: PodProblem): Standing {
   const owner = findOwner(scene, pod)
   if (owner && isSuperseded(scene, owner)) return 'earlier'
   // An evicted pod stays beside its replacement.
@@ -139,7 +144,7 @@ function standingOf(scene: Scene, pod: Pod, { state, standing = 'cause' }: Troub
 }
 
 /** Whether the pod is failing now, and not on purpose as far as one can tell. */
-export function isHarmed(scene: Scene, pod: Pod): boolean {
+export function isHarmed(scene: DiagnosisInput, pod: Pod): boolean {
   const trouble = isExplainedElsewhere(scene, pod) ? undefined : explainPod(scene, pod)
   return trouble !== undefined && standingOf(scene, pod, trouble) === 'cause'
 }

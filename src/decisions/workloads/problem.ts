@@ -61,7 +61,7 @@ export const sortProblems = (problems: readonly Problem[]): Problem[] =>
   )
 
 /** The cluster's workloads, and what only the runner knows about the cluster. */
-export interface Scene extends Snapshot {
+export interface DiagnosisInput extends Snapshot {
   /** The full names of the images that were loaded into the nodes. */
   readonly loadedImages: readonly string[]
   /** The ports of `expose`, with the nodes that they lead to. */

@@ -1,4 +1,4 @@
-interface Refusal {
+interface ApiRefusal {
   readonly rule: string
   readonly next?: string
   /** Whether this refusal also occurs briefly while a healthy application is installed or rolled out. */
@@ -8,7 +8,7 @@ interface Refusal {
 const FOLLOW_POLICY = 'Change the pod template as the message says, or exempt it from that policy.'
 
 // An event has no code that says who refused the pod. Webhooks and policies come first, because their text may quote any of the others.
-const REFUSALS: readonly (Refusal & { readonly sign: RegExp })[] = [
+const REFUSALS: readonly (ApiRefusal & { readonly sign: RegExp })[] = [
   { sign: /admission webhook "[^"]*" denied the request/, rule: 'admission webhook', next: FOLLOW_POLICY },
   { sign: /policy ['"].* denied request: /i, rule: 'admission policy', next: FOLLOW_POLICY },
   {
@@ -68,7 +68,7 @@ const REFUSALS: readonly (Refusal & { readonly sign: RegExp })[] = [
 ]
 
 /** What has refused a pod and what to change, from the message of a FailedCreate event. */
-export const refusalOf = (message: string): Refusal =>
+export const refusalOf = (message: string): ApiRefusal =>
   REFUSALS.find(({ sign }) => sign.test(message)) ?? { rule: 'FailedCreate', mayPass: true }
 
 /** The message, with a line for each rule of PodSecurity. */

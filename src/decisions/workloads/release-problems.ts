@@ -1,14 +1,14 @@
 import { listNames } from '../../runtime/name-ranges.ts'
 import { isPartOfRke2, titleOf } from './look-up.ts'
-import { type Problem, type Scene, type Standing, shortenMessage, sortProblems } from './problem.ts'
+import { type DiagnosisInput, type Problem, type Standing, shortenMessage, sortProblems } from './problem.ts'
 import { hasFailed, isRolledBack, lastRevisions } from './releases.ts'
-import type { Release } from './snapshot.ts'
+import type { HelmRelease } from './snapshot.ts'
 
 // With these errors Helm has only waited for an object, which knows more.
 const WAITED = /deadline|timed out|not ready|(job|pod) \S* ?failed|context canceled/i
 
 /** Adds Helm's failed releases: to the problem that Helm has waited for, or as a problem of their own. */
-export function withReleases(scene: Scene, problems: readonly Problem[]): Problem[] {
+export function withReleases(scene: DiagnosisInput, problems: readonly Problem[]): Problem[] {
   let all = [...problems]
   for (const release of scene.releases.filter(hasFailed)) {
     const own = toProblem(release, standingOf(scene, release))
@@ -25,15 +25,15 @@ export function withReleases(scene: Scene, problems: readonly Problem[]): Proble
   return all
 }
 
-function standingOf(scene: Scene, release: Release): Standing {
+function standingOf(scene: DiagnosisInput, release: HelmRelease): Standing {
   if (lastRevisions(scene.releases).includes(release)) return isPartOfRke2(release) ? 'suspect' : 'cause'
   return isRolledBack(scene, release.namespace) ? 'rolled-back' : 'earlier'
 }
 
-const listHooks = (hooks: Release['hooks']) => listNames(hooks.map(({ kind, name }) => `${kind} ${name}`))
+const listHooks = (hooks: HelmRelease['hooks']) => listNames(hooks.map(({ kind, name }) => `${kind} ${name}`))
 
 /** Helm runs pre-install hooks, creates the chart's objects, waits, and runs the rest (pkg/action/install.go). */
-function describeHookOrder({ revision, hooks, status }: Release, { kind, details }: Problem): string {
+function describeHookOrder({ revision, hooks, status }: HelmRelease, { kind, details }: Problem): string {
   const step = revision === 1 ? 'install' : 'upgrade'
   const lacksObject = details.some((line) => /not found|does not exist/.test(line))
   const failed = hooks.find(({ phase }) => phase === 'Failed' || phase === 'Running')
@@ -44,7 +44,7 @@ function describeHookOrder({ revision, hooks, status }: Release, { kind, details
   return `Its post-${step} hook ${listHooks(late)} never ran: with --wait, Helm starts it only once all pods are ready. If a pod needs its work, make it an ordinary object of the chart.`
 }
 
-function toProblem(release: Release, standing: Standing): Problem {
+function toProblem(release: HelmRelease, standing: Standing): Problem {
   const { namespace, name, revision, status, message, hooks } = release
   const subject = { kind: 'Helm release', namespace, name }
   const stopped = listHooks(hooks.filter(({ phase }) => phase === 'Failed' || phase === 'Running'))

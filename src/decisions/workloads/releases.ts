@@ -1,11 +1,11 @@
-import type { Release, Snapshot } from './snapshot.ts'
+import type { HelmRelease, Snapshot } from './snapshot.ts'
 
 /** Whether Helm has failed, was interrupted, or has a test that failed. */
-export const hasFailed = ({ status, hooks }: Release): boolean =>
+export const hasFailed = ({ status, hooks }: HelmRelease): boolean =>
   /^(failed|pending-|uninstalling)/.test(status) || hooks.some(({ phase }) => phase === 'Failed')
 
 /** The last revision of each release. */
-export const lastRevisions = (releases: readonly Release[]): Release[] =>
+export const lastRevisions = (releases: readonly HelmRelease[]): HelmRelease[] =>
   releases.filter(
     ({ namespace, name, revision }) =>
       !releases.some(
@@ -14,7 +14,7 @@ export const lastRevisions = (releases: readonly Release[]): Release[] =>
   )
 
 /** A release of this namespace whose last revision has failed. */
-export const findFailedRelease = ({ releases }: Snapshot, namespace: string): Release | undefined =>
+export const findFailedRelease = ({ releases }: Snapshot, namespace: string): HelmRelease | undefined =>
   lastRevisions(releases.filter((release) => release.namespace === namespace)).find(hasFailed)
 
 /** Whether the last thing that Helm did to a release of this namespace was a rollback. */

@@ -1,12 +1,12 @@
 import { isActive, ownerOf, SYSTEM } from './look-up.ts'
-import type { Scene, Standing } from './problem.ts'
+import type { DiagnosisInput, Standing } from './problem.ts'
 import { findFailedRelease, hasFailed, isRolledBack } from './releases.ts'
-import type { History, Release } from './snapshot.ts'
+import type { HelmRelease, History } from './snapshot.ts'
 
 /** The cluster before objects of one namespace were deleted. */
 export interface Rewound {
   readonly namespace: string
-  readonly scene: Scene
+  readonly scene: DiagnosisInput
   /** The most that a problem of that time can be now. */
   readonly standing: Standing
   /** What has happened since. */
@@ -21,7 +21,7 @@ const CLEANUP_SECONDS = 5
  * Puts back what `ct`, `helm --atomic`, a hook's delete policy or a test's cleanup has deleted, so that the same
  * rules can explain it. Namespaces with a failed release come first, and then the most recent.
  */
-export function rewind(scene: Scene): Rewound[] {
+export function rewind(scene: DiagnosisInput): Rewound[] {
   if (!scene.history) return []
   const history = { ...scene.history, releases: scene.history.releases.map(toEnded) }
   const deleted = newestFirst([...history.pods, ...history.owners])
@@ -43,7 +43,7 @@ const toEnded = (release: History['releases'][number]) =>
 const newestFirst = <Gone extends { goneAt: number }>(objects: readonly Gone[]): Gone[] =>
   objects.toSorted((first, second) => second.goneAt - first.goneAt)
 
-function rewindNamespace(present: Scene, history: History, namespace: string): Rewound {
+function rewindNamespace(present: DiagnosisInput, history: History, namespace: string): Rewound {
   const own = <Item extends { namespace: string }>(items: readonly Item[]) =>
     items.filter((item) => item.namespace === namespace)
   const restore = <Item extends { namespace: string; name: string; uid: string; kind?: string }>(
@@ -56,7 +56,7 @@ function rewindNamespace(present: Scene, history: History, namespace: string): R
     const isFree = ({ kind, name }: Item) => !keys.has(`${kind} ${name}`) && keys.add(`${kind} ${name}`)
     return [...staying, ...newestFirst(own(gone)).filter(isFree)]
   }
-  const failures = own<Release>([...present.releases, ...history.releases]).filter(hasFailed)
+  const failures = own<HelmRelease>([...present.releases, ...history.releases]).filter(hasFailed)
   const pods = choosePods(present, newestFirst(own(history.pods)), failures)
   const times = [...own(history.pods), ...own(history.owners), ...own(history.releases)].map(
     ({ goneAt }) => goneAt,
@@ -65,7 +65,7 @@ function rewindNamespace(present: Scene, history: History, namespace: string): R
   // Explaining all other namespaces again would multiply the time.
   const ends = present.drops.map(({ from, to }) => [from.namespace, to.namespace])
   const involved = new Set([namespace, SYSTEM, ...ends.filter((pair) => pair.includes(namespace)).flat()])
-  const scene: Scene = {
+  const scene: DiagnosisInput = {
     ...present,
     now: Math.max(...times),
     namespaces: [...present.namespaces, ...history.namespaces.filter(({ name }) => name === namespace)],
@@ -83,7 +83,7 @@ function rewindNamespace(present: Scene, history: History, namespace: string): R
     claims: restore(present.claims, history.claims),
     policies: restore(present.policies, history.policies),
     // Helm deletes the revisions of a release in any order.
-    releases: restore<Release>(
+    releases: restore<HelmRelease>(
       present.releases,
       uninstalled.map((release) => ({ ...release, goneAt: 0 })),
     ),
@@ -94,9 +94,9 @@ function rewindNamespace(present: Scene, history: History, namespace: string): R
 }
 
 /** The last pods of each owner. Pods that have successors speak only if Helm gave up on them. */
-const choosePods = (present: Scene, deleted: History['pods'], failures: readonly Release[]) =>
+const choosePods = (present: DiagnosisInput, deleted: History['pods'], failures: readonly HelmRelease[]) =>
   deleted.filter((pod) => {
-    const isSibling = (other: Scene['pods'][number]) => ownerOf(other) === ownerOf(pod)
+    const isSibling = (other: DiagnosisInput['pods'][number]) => ownerOf(other) === ownerOf(pod)
     const successors = present.pods.filter((other) => isSibling(other) && !other.deletedAt)
     const wasAwaited = failures.some(
       ({ changedAt }) => pod.createdAt <= changedAt && changedAt <= pod.goneAt + CLEANUP_SECONDS,
@@ -105,7 +105,7 @@ const choosePods = (present: Scene, deleted: History['pods'], failures: readonly
     return wasAwaited || pod.goneAt >= (deleted.find(isSibling)?.goneAt ?? 0) - CLEANUP_SECONDS
   })
 
-function judge(present: Scene, past: Scene, namespace: string, hadFailure: boolean) {
+function judge(present: DiagnosisInput, past: DiagnosisInput, namespace: string, hadFailure: boolean) {
   const note = 'It has been deleted since.'
   if (findFailedRelease(past, namespace)) return { standing: 'cause', note } as const
   // Helm records a rollback by --atomic exactly like one that a test has asked for.

@@ -2,12 +2,12 @@ import { listNames } from '../../runtime/name-ranges.ts'
 import { describeCondition, judgeCondition } from './conditions.ts'
 import { quoteLogs } from './log-errors.ts'
 import { findOwner, isActive, isPartOfRke2, isSuperseded, ownerOf, titleOf } from './look-up.ts'
-import type { Problem, Scene } from './problem.ts'
+import type { DiagnosisInput, Problem } from './problem.ts'
 import { findFailedRelease } from './releases.ts'
-import type { Owner, Pod } from './snapshot.ts'
+import type { OwnerReference, Pod } from './snapshot.ts'
 
 /** What each Job and rollout still waits for. It is a cause if it has given up, or if Helm has. */
-export const rolloutProblems = (scene: Scene): Problem[] =>
+export const rolloutProblems = (scene: DiagnosisInput): Problem[] =>
   scene.owners.flatMap((owner): Problem[] => {
     if (owner.kind === 'ReplicaSet' || owner.isComplete || isPartOfRke2(owner)) return []
     if (isLeaving(scene, owner)) return []
@@ -27,12 +27,12 @@ export const rolloutProblems = (scene: Scene): Problem[] =>
   })
 
 /** It lacks pods because it, or its namespace, is being deleted. */
-const isLeaving = ({ statuses }: Scene, { uid, namespace }: Owner) =>
+const isLeaving = ({ statuses }: DiagnosisInput, { uid, namespace }: OwnerReference) =>
   statuses.some(
     (status) => status.deletedAt && (status.uid === uid || titleOf(status) === `Namespace ${namespace}`),
   )
 
-function rank(scene: Scene, owner: Owner): Pick<Problem, 'kind' | 'standing'> {
+function rank(scene: DiagnosisInput, owner: OwnerReference): Pick<Problem, 'kind' | 'standing'> {
   if (failureOf(owner) || owner.conditions.some(({ reason }) => reason === 'ProgressDeadlineExceeded'))
     return { kind: 'failing', standing: isSuperseded(scene, owner) ? 'earlier' : 'cause' }
   if (owner.parent) return { kind: 'minor', standing: 'suspect' }
@@ -42,10 +42,10 @@ function rank(scene: Scene, owner: Owner): Pick<Problem, 'kind' | 'standing'> {
   }
 }
 
-const failureOf = ({ conditions }: Owner) =>
+const failureOf = ({ conditions }: OwnerReference) =>
   conditions.find(({ type, status }) => /^Fail(ed|ureTarget)$/.test(type) && status === 'True')
 
-function explainJob(scene: Scene, job: Owner): string[] {
+function explainJob(scene: DiagnosisInput, job: OwnerReference): string[] {
   // A Job that gives up deletes the pods that still run.
   const pod = [...scene.pods, ...(scene.history?.pods ?? [])].find((own) => ownerOf(own) === titleOf(job))
   const logs = pod ? quoteLogs(scene, pod) : []
@@ -64,7 +64,7 @@ function explainJob(scene: Scene, job: Owner): string[] {
   ]
 }
 
-function explainRollout({ kind, wanted, rollout, isPaused, strategy, partition }: Owner): string[] {
+function explainRollout({ kind, wanted, rollout, isPaused, strategy, partition }: OwnerReference): string[] {
   if (kind === 'DaemonSet' && !wanted)
     return ['matches no node', 'Check its nodeSelector, affinity and tolerations.']
   if (!rollout || Math.min(rollout.available, rollout.updated) >= wanted) return []
@@ -77,7 +77,7 @@ function explainRollout({ kind, wanted, rollout, isPaused, strategy, partition }
 }
 
 /** Says how the rollout itself may keep a pod from getting ready. Empty if it doesn't. */
-export function describeDeadlock(scene: Scene, pod: Pod): string {
+export function describeDeadlock(scene: DiagnosisInput, pod: Pod): string {
   const owner = findOwner(scene, pod)
   if (owner?.strategy !== 'RollingUpdate' || pod.ready) return ''
   if (owner.kind === 'StatefulSet' && owner.rollout?.updated === 0 && !owner.partition)

@@ -14,12 +14,12 @@ import {
   targetOf,
 } from './look-up.ts'
 import { chooseClass } from './object-problems.ts'
-import type { Problem, Scene } from './problem.ts'
+import type { DiagnosisInput, Problem } from './problem.ts'
 import { hasFailingClient, isInUse, type Route } from './routes.ts'
 import { isComplete, type Pod, type Service, type ServicePort } from './snapshot.ts'
 
 /** Follows each Ingress, webhook and Service to a ready pod, and names where the way ends. Pods that are not ready have their own problems. */
-export function routeProblems(scene: Scene, routes: readonly Route[]): Problem[] {
+export function routeProblems(scene: DiagnosisInput, routes: readonly Route[]): Problem[] {
   return [
     ...classProblems(scene),
     ...(isComplete(scene, 'services') ? routes.flatMap((route) => missingBackend(scene, route)) : []),
@@ -44,7 +44,7 @@ export function routeProblems(scene: Scene, routes: readonly Route[]): Problem[]
 }
 
 // RKE2's controllers also serve an Ingress that names no class.
-const classProblems = (scene: Scene): Problem[] =>
+const classProblems = (scene: DiagnosisInput): Problem[] =>
   scene.ingresses
     .filter(({ className }) =>
       className ? !scene.ingressClasses.includes(className) : !scene.ingressClasses.length,
@@ -59,7 +59,7 @@ const classProblems = (scene: Scene): Problem[] =>
     }))
 
 function missingBackend(
-  scene: Scene,
+  scene: DiagnosisInput,
   { from, client, namespace, name, wantedPort, service, port }: Route,
 ): Problem[] {
   if (port || service?.type === 'ExternalName') return []
@@ -87,7 +87,7 @@ function missingBackend(
   ]
 }
 
-interface Fault {
+interface RouteProblem {
   readonly what: string
   readonly details: readonly string[]
   /** Charts have many Services and ports for parts that are turned off. */
@@ -95,11 +95,11 @@ interface Fault {
 }
 
 function explainService(
-  scene: Scene,
+  scene: DiagnosisInput,
   service: Service,
   routes: readonly Route[],
   isUsed: boolean,
-): Fault | undefined {
+): RouteProblem | undefined {
   if (!Object.keys(service.selector).length || service.type === 'ExternalName') return undefined
   if (service.namespace === SYSTEM && !isUsed) return undefined
   const pods = podsOf(scene, service)
@@ -127,7 +127,7 @@ function explainService(
 }
 
 /** Requests, and kubectl port-forward, go to any pod that the selector matches. A canary does that on purpose. */
-function selectsStrangers({ ports, selector }: Service, pods: readonly Pod[]): Fault | undefined {
+function selectsStrangers({ ports, selector }: Service, pods: readonly Pod[]): RouteProblem | undefined {
   const owners = new Set(pods.map(ownerOf))
   if (owners.size < 2) return undefined
   const lacking = ports.flatMap((port) =>
@@ -151,7 +151,7 @@ const formatLabels = (labels: Readonly<Record<string, string>>) =>
     .map((pair) => pair.join('='))
     .join(', ') || 'none'
 
-function withoutPods(scene: Scene, service: Service, isUsed: boolean): Fault | undefined {
+function withoutPods(scene: DiagnosisInput, service: Service, isUsed: boolean): RouteProblem | undefined {
   if (!isComplete(scene, 'pods', 'owners', 'services')) return undefined
   const owner = scene.owners.find((one) => selects(service, one))
   // An owner that wants pods and has none has its own problem.
@@ -187,11 +187,11 @@ function withoutPods(scene: Scene, service: Service, isUsed: boolean): Fault | u
 }
 
 function explainPort(
-  { connections }: Scene,
+  { connections }: DiagnosisInput,
   port: ServicePort,
   pods: readonly Pod[],
   isFailing: boolean,
-): Fault | undefined {
+): RouteProblem | undefined {
   const pod = pods.find((one) => targetOf(port, one) !== undefined)
   const declared = pods.flatMap(portsOf)
   const names = listNames(
@@ -225,10 +225,10 @@ function explainPort(
 }
 
 function missesEntry(
-  { entryNode, exposed }: Scene,
+  { entryNode, exposed }: DiagnosisInput,
   service: Service,
   ready: readonly Pod[],
-): Fault | undefined {
+): RouteProblem | undefined {
   const ofPort = exposed.find(({ port }) => service.ports.some(({ nodePort }) => nodePort === port))?.nodes
   const entries = ofPort ?? (entryNode && service.addresses.length ? [entryNode] : [])
   const nodes = nodesOf(ready)

@@ -1,5 +1,5 @@
 import { findService, isIngressController, pathOf, SYSTEM, servicesUsedBy } from './look-up.ts'
-import type { Scene } from './problem.ts'
+import type { DiagnosisInput } from './problem.ts'
 import type { Pod, Service, ServicePort } from './snapshot.ts'
 
 /** A way into a Service that somebody has set up, so that it should lead to a pod. */
@@ -17,7 +17,7 @@ export interface Route {
 }
 
 /** The routes of all Ingresses, webhooks and exposed ports. */
-export function routesOf(scene: Scene): Route[] {
+export function routesOf(scene: DiagnosisInput): Route[] {
   const route = (
     from: string,
     client: Route['client'],
@@ -52,11 +52,11 @@ export function routesOf(scene: Scene): Route[] {
 }
 
 /** Whether anything shows that the Service is meant to answer. Charts have many that are not, such as those for metrics that are off. */
-export const isInUse = (scene: Scene, routes: readonly Route[], service: Service): boolean =>
+export const isInUse = (scene: DiagnosisInput, routes: readonly Route[], service: Service): boolean =>
   routes.some((route) => route.service === service) ||
   (service.namespace !== SYSTEM && (service.type !== 'ClusterIP' || hasFailingClient(scene, service)))
 
-export const hasFailingClient = (scene: Scene, service: Service): boolean =>
+export const hasFailingClient = (scene: DiagnosisInput, service: Service): boolean =>
   scene.pods.some(
     (pod) => !pod.ready && pod.phase !== 'Succeeded' && servicesUsedBy(scene, pod).includes(service),
   )

@@ -17,7 +17,7 @@ const named = { namespace: line, name: line, uid: line }
 const port = z.union([z.number(), line])
 
 const condition = z.object({ type: line, status: line, reason: line, message: line, since: z.number() })
-export type Condition = z.output<typeof condition>
+export type StatusCondition = z.output<typeof condition>
 
 const end = z.object({
   exitCode: z.number(),
@@ -157,7 +157,7 @@ const owner = z.object({
   parent: line.default(''),
   conditions: list(condition),
 })
-export type Owner = z.output<typeof owner>
+export type OwnerReference = z.output<typeof owner>
 
 const ingress = z.object({
   ...named,
@@ -201,7 +201,7 @@ const release = z.object({
   /** `phase` is empty for a hook that has not run. */
   hooks: list(z.object({ kind: line, name: line, events: list(line), phase: line })),
 })
-export type Release = z.output<typeof release>
+export type HelmRelease = z.output<typeof release>
 
 /** A pod, or with `entities` something else that Cilium knows: world, host, remote-node, kube-apiserver. */
 const peer = z.object({ namespace: line, pod: line, ip: line, labels, entities: list(line) })

@@ -2,14 +2,14 @@ import { listNames } from '../../runtime/name-ranges.ts'
 import { describeCondition, isGood, judgeCondition, judgePhase } from './conditions.ts'
 import { quoteControllers } from './log-problems.ts'
 import { isPartOfRke2, ownerOf, titleOf } from './look-up.ts'
-import { type Problem, type Scene, shortenMessage } from './problem.ts'
+import { type DiagnosisInput, type Problem, shortenMessage } from './problem.ts'
 import type { Status } from './snapshot.ts'
 
 // The time that a controller gets to react.
 const PATIENCE_SECONDS = 15
 
 /** What objects of any kind say about themselves, in their own words. */
-export function statusProblems(scene: Scene): Problem[] {
+export function statusProblems(scene: DiagnosisInput): Problem[] {
   const found = scene.statuses.flatMap((status) => {
     const problem = status.deletedAt ? explainDeletion(scene, status) : explainStatus(scene, status)
     return problem ? { status, problem } : []
@@ -26,7 +26,7 @@ export function statusProblems(scene: Scene): Problem[] {
   })
 }
 
-function explainStatus(scene: Scene, status: Status): Problem | undefined {
+function explainStatus(scene: DiagnosisInput, status: Status): Problem | undefined {
   const { kind, conditions, phase, message, isUnobserved, isCustom, createdAt } = status
   const said = summarize(status)
   const isIgnored = isUnobserved && isCustom && scene.now - createdAt > PATIENCE_SECONDS
@@ -61,7 +61,7 @@ function summarize({ kind, conditions, phase, message }: Status): string {
 }
 
 /** Operators create Secrets and ConfigMaps, so a pod that lacks one may be waiting for this object. */
-const isAwaited = ({ pods, events }: Scene, { namespace }: Status): boolean =>
+const isAwaited = ({ pods, events }: DiagnosisInput, { namespace }: Status): boolean =>
   events.some(
     (event) =>
       event.namespace === namespace &&
@@ -69,7 +69,7 @@ const isAwaited = ({ pods, events }: Scene, { namespace }: Status): boolean =>
       pods.some(({ uid, ready }) => uid === event.uid && !ready),
   )
 
-function explainDeletion(scene: Scene, status: Status): Problem | undefined {
+function explainDeletion(scene: DiagnosisInput, status: Status): Problem | undefined {
   const { kind, namespace, name, deletedAt, finalizers, conditions } = status
   const isWithNamespace = scene.statuses.some(
     (other) => other.kind === 'Namespace' && other.name === namespace && other.deletedAt,

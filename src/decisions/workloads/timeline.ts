@@ -1,12 +1,12 @@
 import { pathOf, SYSTEM, titleOf } from './look-up.ts'
-import type { Scene } from './problem.ts'
+import type { DiagnosisInput } from './problem.ts'
 import { hasFailed } from './releases.ts'
 
 const MAX_ENTRIES = 15
 const MAX_LENGTH = 160
 
 /** The last releases, warnings, ends of containers and deletions, each when it first happened. Times are in UTC. */
-export function timelineOf({ history, releases, events }: Scene): string[] {
+export function timelineOf({ history, releases, events }: DiagnosisInput): string[] {
   const entry = (at: number, { namespace }: { namespace: string }, text: string) =>
     namespace !== SYSTEM && at >= (history?.since ?? 1) ? [{ at, text }] : []
   const entries = [

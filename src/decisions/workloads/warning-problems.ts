@@ -1,7 +1,7 @@
 import { isGood } from './conditions.ts'
 import { eventsOf, isPartOfRke2, SYSTEM, subjectOf, titleOf } from './look-up.ts'
 import { messageAdvice } from './message-advice.ts'
-import { type Problem, type Scene, type Standing, type Subject, shortenMessage } from './problem.ts'
+import { type DiagnosisInput, type Problem, type Standing, type Subject, shortenMessage } from './problem.ts'
 import { type Event, isComplete, type Pod } from './snapshot.ts'
 
 // After 25 events about an object, its source sends one in five minutes (client-go, events_cache.go).
@@ -23,7 +23,7 @@ const isCommon = ({ reason }: Event) =>
   /^(Unhealthy|DNSConfigForming|FailedToRetrieveImagePullSecret)$/.test(reason)
 
 /** Adds the warnings that no problem has quoted: to the problem of their object, or as a problem of their own. */
-export function withWarnings(scene: Scene, problems: readonly Problem[]): Problem[] {
+export function withWarnings(scene: DiagnosisInput, problems: readonly Problem[]): Problem[] {
   const all = [...problems]
   for (const { subject, standing, warnings } of groupWarnings(scene)) {
     const title = titleOf(subject)
@@ -54,7 +54,7 @@ export function withWarnings(scene: Scene, problems: readonly Problem[]): Proble
   return all
 }
 
-function groupWarnings(scene: Scene) {
+function groupWarnings(scene: DiagnosisInput) {
   const groups = new Map<string, { subject: Subject; standing: Standing; warnings: Event[] }>()
   for (const event of scene.events) {
     const pod = scene.pods.find(({ uid }) => uid === event.uid)
@@ -78,7 +78,7 @@ function isOverForPod({ reason, firstAt, lastAt }: Event, pod: Pod): boolean {
   return isPartOfRke2(subjectOf(pod)) || (lastAt <= pod.readyAt + 1 && !isFlapping)
 }
 
-function isOver(scene: Scene, event: Event): boolean {
+function isOver(scene: DiagnosisInput, event: Event): boolean {
   const { history, owners, statuses, claims, now } = scene
   const { kind, namespace, uid, reason, message, lastAt } = event
   const isFromStart =
@@ -96,7 +96,7 @@ function isOver(scene: Scene, event: Event): boolean {
 }
 
 /** Events outlast their objects by an hour. With a recording, the rules see those objects as they were. */
-function isOverForDeleted(scene: Scene, event: Event): boolean {
+function isOverForDeleted(scene: DiagnosisInput, event: Event): boolean {
   const { kind, namespace, reason, lastAt } = event
   if (kind === 'Pod' && !isComplete(scene, 'pods')) return true
   if (scene.history) {

@@ -8,11 +8,11 @@ import type { WithoutName } from '../../runtime/define-action.ts'
 import { UserError } from '../../runtime/errors.ts'
 import { textOrFile } from '../../runtime/read-text-file.ts'
 
-type Values = Readonly<Record<string, string>>
+type StepValues = Readonly<Record<string, string>>
 
 export interface SelectedCluster {
   /** The inputs, with the cluster's name and region filled in. */
-  readonly values: Values
+  readonly values: StepValues
   /** The settings in `config`, not validated. */
   readonly config: YamlObject
   /** Whether this step has generated the name. */
@@ -25,12 +25,12 @@ export interface SelectedCluster {
  */
 export function selectCluster(
   { inputs, withoutName = 'unnamed' }: { inputs: z.ZodRawShape; withoutName?: WithoutName | undefined },
-  values: Values,
+  values: StepValues,
   env: NodeJS.ProcessEnv,
 ): SelectedCluster {
   const given = (input: string) => values[input]?.trim() || undefined
   const config = readConfig(given('config'))
-  const filled = (more: Values, isNew = false) => ({ values: { ...values, ...more }, config, isNew })
+  const filled = (more: StepValues, isNew = false) => ({ values: { ...values, ...more }, config, isNew })
   if (!('cluster-name' in inputs) || given('cluster-name')) return filled({})
   // The input overrides the name in config. If a typo leaves the input empty, it must not select the file's cluster.
   if ('cluster-name' in config)

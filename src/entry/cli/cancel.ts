@@ -6,12 +6,12 @@ type EndSignal = (typeof SIGNALS)[number]
 // The terminal sends a signal to the whole process group, and npx then forwards it a second time.
 const SAME_SIGNAL_MS = 500
 
-type Listener = (signal: EndSignal) => void
+type SignalListener = (signal: EndSignal) => void
 
 /** The function that currently receives signals. */
-let listener: Listener | undefined
+let listener: SignalListener | undefined
 /** Forwards signals to the user's command while that runs. */
-let program: Listener | undefined
+let program: SignalListener | undefined
 let last: { signal: NodeJS.Signals; at: number } | undefined
 
 function receive(signal: EndSignal): void {
@@ -22,13 +22,13 @@ function receive(signal: EndSignal): void {
   program?.(signal)
 }
 
-function listen(next: Listener): void {
+function listen(next: SignalListener): void {
   if (!listener) for (const signal of SIGNALS) process.on(signal, receive)
   listener = next
 }
 
 /** Passes each signal to the user's command as well, until this is called with undefined. */
-export function passSignalsTo(next: Listener | undefined): void {
+export function passSignalsTo(next: SignalListener | undefined): void {
   program = next
 }
 

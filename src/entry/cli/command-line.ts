@@ -41,7 +41,7 @@ function readArguments(args: readonly string[], syntax: Syntax) {
   const values = new Map<string, string>()
   const faults: string[] = []
   const more: string[] = []
-  const add = (found: Found) => {
+  const add = (found: ParsedOption) => {
     if ('fault' in found) faults.push(found.fault)
     else if (values.has(found.name)) faults.push(`--${found.name} is given twice`)
     else values.set(found.name, found.value)
@@ -67,9 +67,9 @@ const isFurtherWord = (
   moreWords !== undefined &&
   (argument === '-' || (!argument.startsWith('-') && (values.has(word) || /[:./]/.test(argument))))
 
-type Found = { name: string; value: string } | { fault: string }
+type ParsedOption = { name: string; value: string } | { fault: string }
 
-const readWord = (word: string, { word: name }: Syntax): Found =>
+const readWord = (word: string, { word: name }: Syntax): ParsedOption =>
   name ? { name, value: word } : { fault: `${word}: unexpected, because this command only takes options` }
 
 /** Describes an unexpected word, together with the words after it that belong to the same mistake. */
@@ -83,7 +83,7 @@ function describeExtraWord(word: string, rest: readonly string[], syntax: Syntax
 
 const namesOf = ({ options }: Syntax) => options.map(({ name }) => name)
 
-function readOption(argument: string, rest: string[], syntax: Syntax): Found {
+function readOption(argument: string, rest: string[], syntax: Syntax): ParsedOption {
   const [, written = '', inline] = /^--([^=]*)(?:=([\s\S]*))?$/.exec(argument) ?? []
   const find = (name: string) => syntax.options.find((option) => option.name === name)
   const option = find(written)
@@ -98,7 +98,7 @@ function readOption(argument: string, rest: string[], syntax: Syntax): Found {
 }
 
 /** Removes the value from `rest`. */
-function readValue({ name, isSwitch, bare }: Option, rest: string[]): Found {
+function readValue({ name, isSwitch, bare }: Option, rest: string[]): ParsedOption {
   const [next] = rest
   if (isSwitch && !/^(true|false)$/i.test(next ?? '')) return { name, value: 'true' }
   if (next === undefined || next.startsWith('--'))

@@ -15,7 +15,7 @@ const option = (name: string, value: string | number | boolean) =>
   typeof value === 'boolean' ? `--${name}${value ? '' : '=false'}` : `--${name} ${shellWord(`${value}`)}`
 
 /** The cluster that a command works on. */
-interface Target {
+interface CommandTarget {
   readonly cluster?: string | undefined
   /** Wherever it comes from: the shell in which a command is pasted may have another default. */
   readonly region?: string | undefined
@@ -24,7 +24,11 @@ interface Target {
 }
 
 /** The command that does the same as an action, with the cluster's name and region if it takes them. */
-function commandOf(name: StepName, options: readonly string[], { cluster = 'NAME', region, asOf }: Target) {
+function commandOf(
+  name: StepName,
+  options: readonly string[],
+  { cluster = 'NAME', region, asOf }: CommandTarget,
+) {
   // The root action and its phases.
   const { name: command, word } = actionOf(name)?.command ?? { name: 'up', word: 'cluster-name' }
   return compact([
@@ -39,7 +43,7 @@ function commandOf(name: StepName, options: readonly string[], { cluster = 'NAME
 /** Names commands as the reader can type them: `rke2-action down pr-42`. All that `local` does is one command. */
 export const commandWording = (
   command: string,
-  target: Target,
+  target: CommandTarget,
   typed: (args: string) => string = typedCommand,
 ): Wording => ({
   steps: (names, { 'cluster-name': named = target.cluster, ...settings }, creates) => {

@@ -9,7 +9,7 @@ import { reportInputs } from './report-inputs.ts'
 import { setupInputs } from './setup-inputs.ts'
 
 /** The arguments of a command, and its output format. */
-export interface Call extends CommandLine {
+export interface CommandCall extends CommandLine {
   readonly output: 'json' | 'plain' | 'live' | 'quiet' | 'bare'
   /** `--as-of`, in milliseconds since the epoch. */
   readonly asOf?: number | undefined
@@ -31,7 +31,7 @@ export interface Command {
   /** Whether it runs a user's command, after `--`, with access to the cluster. */
   readonly takesCommand?: boolean
   /** Resolves to the exit code. */
-  run(call: Call): Promise<number>
+  run(call: CommandCall): Promise<number>
 }
 
 function toCommand(action: OperationDefinition, { omit = [], ...command }: CommandDefinition): Command {

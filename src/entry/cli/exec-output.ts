@@ -3,7 +3,7 @@ import { bytesOf, linesOf, type NodeResult } from '../../operations/exec/node-re
 import { messageOf, UserError } from '../../runtime/errors.ts'
 import { hasWorkflowCommand, withoutWorkflowCommands } from '../../runtime/printable-text.ts'
 
-type Stream = NodeJS.WriteStream & { readonly fd?: number }
+type TerminalStream = NodeJS.WriteStream & { readonly fd?: number }
 
 /**
  * Prints the nodes' output, each line after its node's name. If the user has named a single node, a pipe or file gets the bytes unchanged.
@@ -36,17 +36,17 @@ function asText(output: string, prefix: string): string {
   return process.env['GITHUB_ACTIONS'] ? withoutWorkflowCommands(text) : text
 }
 
-const fileOf = ({ fd }: Stream) => (fd !== undefined && fstatSync(fd).isFile() ? fd : undefined)
+const fileOf = ({ fd }: TerminalStream) => (fd !== undefined && fstatSync(fd).isFile() ? fd : undefined)
 
 /** In a workflow, any pipe may lead to the runner. */
-const isUnsafe = (stream: Stream, output: string) =>
+const isUnsafe = (stream: TerminalStream, output: string) =>
   Boolean(process.env['GITHUB_ACTIONS']) && fileOf(stream) === undefined && hasWorkflowCommand(output)
 
 /**
  * Waits for a slow pipe, because the process ends next.
  * @throws UserError unless all was written, or the reader has gone, as with `| head`
  */
-export async function write(stream: Stream, data: string | Buffer): Promise<void> {
+export async function write(stream: TerminalStream, data: string | Buffer): Promise<void> {
   if (!data.length) return
   const file = fileOf(stream)
   try {

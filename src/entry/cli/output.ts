@@ -2,21 +2,21 @@ import { readFileSync, statSync } from 'node:fs'
 import { relative } from 'node:path'
 import type { LogEntry } from '../../runtime/log.ts'
 import { type Report, reportSchema } from '../../verify/report/report.ts'
-import type { Call } from './commands.ts'
+import type { CommandCall } from './commands.ts'
 import { printerOf } from './printer.ts'
 import { reportText } from './screen/report-text.ts'
 import { bareScreen, jsonScreen, liveScreen, plainScreen, quietScreen, type Screen } from './screen/screen.ts'
 import { wrapLines } from './screen/wrap.ts'
 
-type Target = Pick<Call, 'output' | 'command'>
+type OutputTarget = Pick<CommandCall, 'output' | 'command'>
 
 /** With a user's command, stdout is for that command only. */
-const streamOf = ({ command }: Target) => (command.length ? process.stderr : process.stdout)
+const streamOf = ({ command }: OutputTarget) => (command.length ? process.stderr : process.stdout)
 
-export const columnsOf = (target: Target): number => streamOf(target).columns || 120
+export const columnsOf = (target: OutputTarget): number => streamOf(target).columns || 120
 
 /** Prints text for people, with line breaks in long sentences. What is indented is a table or a command. With `--json` it is omitted. */
-export function print(target: Target, text: string): void {
+export function print(target: OutputTarget, text: string): void {
   if (target.output === 'json') return
   const stream = streamOf(target)
   // After `| head` has closed stdout, use stderr, so that the user still learns what costs money.
@@ -27,19 +27,19 @@ export function print(target: Target, text: string): void {
 }
 
 /** Prints a line of JSON, only with `--json`. Every run ends with a `result`. */
-export function printRecord(target: Target, type: 'ready' | 'result', record: object): void {
+export function printRecord(target: OutputTarget, type: 'ready' | 'result', record: object): void {
   if (target.output === 'json') printerOf(streamOf(target))(JSON.stringify({ type, ...record }))
 }
 
 /** @param shows gets every entry first, and says whether it is shown */
-export function openScreen(target: Target, shows: (entry: LogEntry) => boolean): Screen {
+export function openScreen(target: OutputTarget, shows: (entry: LogEntry) => boolean): Screen {
   const { write, end } = screenOf(target)
   return { write: (entry) => shows(entry) && write(entry), end }
 }
 
-export const isLive = (target: Target): boolean => target.output === 'live' && streamOf(target).isTTY
+export const isLive = (target: OutputTarget): boolean => target.output === 'live' && streamOf(target).isTTY
 
-function screenOf(target: Target): Screen {
+function screenOf(target: OutputTarget): Screen {
   const stream = streamOf(target)
   const printWhole = printerOf(stream)
   if (target.output === 'json') return jsonScreen(printWhole)
@@ -49,7 +49,7 @@ function screenOf(target: Target): Screen {
   return isLive(target) ? liveScreen(stream) : plainScreen(printLine)
 }
 
-export const printReport = (target: Target, report: Report): void =>
+export const printReport = (target: OutputTarget, report: Report): void =>
   print(target, `\n${reportText(report, columnsOf(target))}\n`)
 
 const FILES = {
@@ -65,7 +65,11 @@ const FILES = {
  * Prints the report of a verification, and the paths of the files that were written.
  * @param temporary directory that is deleted at the end of the run: the paths in it are omitted
  */
-export function printFiles(target: Target, outputs: ReadonlyMap<string, string>, temporary?: string): void {
+export function printFiles(
+  target: OutputTarget,
+  outputs: ReadonlyMap<string, string>,
+  temporary?: string,
+): void {
   const report = outputs.get('report-path')
   if (report && target.output !== 'json' && statSync(report).isFile())
     printReport(target, reportSchema.parse(JSON.parse(readFileSync(report, 'utf8'))))

@@ -1,35 +1,35 @@
 import { parseInputs } from '../../runtime/inputs.ts'
 import type { OperationDefinition } from '../define-operation.ts'
 import { cancelledBySignals, RESUME } from './cancel.ts'
-import type { Call } from './commands.ts'
+import type { CommandCall } from './commands.ts'
 import { exitCodes } from './exit-codes.ts'
 import { print, printRecord } from './output.ts'
 import { NO_PROGRAM, programFault } from './run-program.ts'
-import { conclude, newSession, runWithEnd, type Use } from './run-with-end.ts'
+import { conclude, newSession, runWithEnd, type UseRun } from './run-with-end.ts'
 
-export const nameOf = ({ values }: Call) => values['cluster-name'] ?? 'the cluster'
+export const nameOf = ({ values }: CommandCall) => values['cluster-name'] ?? 'the cluster'
 
-export function reportUnusedAccess(call: Call): void {
+export function reportUnusedAccess(call: CommandCall): void {
   if (!call.command.length && (call.values['api-access'] ?? 'none') !== 'none')
     print(call, '--api-access has no effect without a command after --.')
 }
 
 /** A run of an action from the command line, which Ctrl-C cancels. */
-export function startRun({ command }: Pick<OperationDefinition, 'command'>, call: Call) {
+export function startRun({ command }: Pick<OperationDefinition, 'command'>, call: CommandCall) {
   const [next, lastWords = next] = command?.onCancel?.(nameOf(call), call) ?? [RESUME]
-  const use: Use = () => Promise.resolve({ exitCode: exitCodes.done })
+  const use: UseRun = () => Promise.resolve({ exitCode: exitCodes.done })
   return { call, session: newSession(), signal: cancelledBySignals(next, lastWords), use, lastWords }
 }
 
 /** Runs an action, and its post step if it has one. */
-export async function runCommand(action: OperationDefinition, call: Call): Promise<number> {
+export async function runCommand(action: OperationDefinition, call: CommandCall): Promise<number> {
   const inputs = parseInputs(action.inputs, call.values)
   const run = startRun(action, call)
   return conclude(run, await runWithEnd(action, inputs, run))
 }
 
 /** Reports a program that does not exist before anything is created for it. @returns whether it is missing */
-export function reportMissingProgram(call: Call): boolean {
+export function reportMissingProgram(call: CommandCall): boolean {
   const [program] = call.command
   const error = program === undefined ? undefined : programFault(program)
   if (!error) return false

@@ -3,13 +3,13 @@ import { UserError } from '../../runtime/errors.ts'
 import { parseInputs } from '../../runtime/inputs.ts'
 import { compare } from '../../verify/report/changes.ts'
 import { writeViews } from '../../verify/report/write-views.ts'
-import type { Call } from './commands.ts'
+import type { CommandCall } from './commands.ts'
 import { exitCodes } from './exit-codes.ts'
 import { printFiles, printRecord, printReport } from './output.ts'
 import { reportInputs } from './report-inputs.ts'
 
 /** Prints a report, and writes it as a web page and, on request, as JUnit XML. */
-export async function runReport(call: Call): Promise<number> {
+export async function runReport(call: CommandCall): Promise<number> {
   const { report: file, 'compare-with': earlier, ...paths } = parseInputs(z.object(reportInputs), call.values)
   const report = compare(file.report, earlier)
   const { page = '', faults } = await writeViews(report, paths, file.path, '.')

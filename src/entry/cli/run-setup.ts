@@ -18,13 +18,13 @@ import { findUseWithoutBudget } from '../../platform/aws/pull-request-use.ts'
 import { firstLineOf, UserError } from '../../runtime/errors.ts'
 import { parseInputs } from '../../runtime/inputs.ts'
 import { writeTextFile } from '../../runtime/write-fault.ts'
-import type { Call } from './commands.ts'
+import type { CommandCall } from './commands.ts'
 import { exitCodes } from './exit-codes.ts'
 import { printRecord } from './output.ts'
 import { setupInputs } from './setup-inputs.ts'
 
 /** Writes the template for a repository, and prints how to use it. Changes nothing in AWS. */
-export async function runSetup(call: Call): Promise<number> {
+export async function runSetup(call: CommandCall): Promise<number> {
   const { env } = process
   const inputs = parseInputs(z.object(setupInputs), {
     'aws-region': env['AWS_REGION'] || env['AWS_DEFAULT_REGION'] || '',

@@ -3,7 +3,7 @@ import type { ActionDefinition } from '../../runtime/define-action.ts'
 import { describeError, firstLineOf, JobFailure } from '../../runtime/errors.ts'
 import type { Given, Parsed } from '../../runtime/inputs.ts'
 import { type LastWords, skippedByCtrlC } from './cancel.ts'
-import type { Call } from './commands.ts'
+import type { CommandCall } from './commands.ts'
 import { exitCodeOf, exitCodes } from './exit-codes.ts'
 import type { Stays } from './kept-cluster.ts'
 import { openScreen, printFiles, printRecord } from './output.ts'
@@ -13,7 +13,7 @@ import { runProgram } from './run-program.ts'
 import { makeTemporaryDirectory } from './temporary-directory.ts'
 
 export interface Run {
-  readonly call: Call
+  readonly call: CommandCall
   readonly session: Session
   /** Aborted by Ctrl-C, until the cleanup begins. */
   readonly signal: AbortSignal
@@ -53,7 +53,7 @@ export interface RunEnd {
 }
 
 /** What happens between the main step and its post step, such as the user's command. */
-export type Use = (run: Run) => Promise<{ readonly exitCode: number; readonly error?: string }>
+export type UseRun = (run: Run) => Promise<{ readonly exitCode: number; readonly error?: string }>
 
 /**
  * Runs the main step, then `use`, and always the post step.
@@ -62,7 +62,7 @@ export type Use = (run: Run) => Promise<{ readonly exitCode: number; readonly er
 export async function runWithEnd(
   action: ActionDefinition,
   inputs: Parsed<Given>,
-  run: Run & { readonly use: Use; readonly lastWords: LastWords },
+  run: Run & { readonly use: UseRun; readonly lastWords: LastWords },
 ): Promise<RunEnd> {
   const { session, signal } = run
   const ending = await runPrinted(action, inputs, run)
@@ -80,7 +80,7 @@ export async function runWithEnd(
 }
 
 /** Runs the user's command with the cluster. */
-export const useProgram: Use = async ({ call, session, signal }) => {
+export const useProgram: UseRun = async ({ call, session, signal }) => {
   if (!call.command.length) return { exitCode: exitCodes.done }
   const variables = Object.fromEntries(session.variables)
   const { exitCode, signal: killer } = await runProgram(call.command, { ...process.env, ...variables })
@@ -130,7 +130,7 @@ async function runPost(
   return left
 }
 
-function explain({ output }: Call, error: unknown): void {
+function explain({ output }: CommandCall, error: unknown): void {
   if (output === 'json') return
   process.stderr.write('\n')
   printError(error)

@@ -5,7 +5,7 @@ import { quote } from '../../platform/nodes/quote.ts'
 import { attempt } from '../../runtime/attempt.ts'
 
 /** How this program was started. */
-export interface Start {
+export interface CommandStart {
   /** Path of dist/cli/index.js, without symbolic links. */
   readonly program: string
   readonly directory: string
@@ -39,7 +39,7 @@ const npxFlags = (spec: string): string => {
 
 const word = (text: string) => (/^[\w./:@#+=~^-]+$/.test(text) ? text : quote(text))
 
-function startOfProcess(): Start {
+function startOfProcess(): CommandStart {
   const program = process.argv[1] ?? ''
   return {
     program,

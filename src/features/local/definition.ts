@@ -106,9 +106,9 @@ export const localCloud = defineOperation({
   },
 })
 
-type Options = z.output<typeof localCloud.inputs>
+type LocalCloudActionOptions = z.output<typeof localCloud.inputs>
 
-async function start(options: Options, kit: Kit): Promise<Ready> {
+async function start(options: LocalCloudActionOptions, kit: Kit): Promise<Ready> {
   if (jobFiles.localCloud.read(kit.env))
     throw new UserError('this job already has a local cloud, from a step with cloud: local', {
       code: 'local-cloud-exists',

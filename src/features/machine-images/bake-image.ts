@@ -13,19 +13,19 @@ import type { Parsed } from '../../runtime/inputs.ts'
 import { bakeImage, chooseRecipe } from './create-image.ts'
 import { bakingCluster } from './decisions/baked-image.ts'
 
-type Inputs = Parsed<{
+type BakeInputs = Parsed<{
   'instance-type': readonly string[]
   'volume-size': number
   'image-ttl': number
   import: boolean
 }>
-type Output = 'image-id' | 'rke2-version' | 'expires-at'
+type BakeOutput = 'image-id' | 'rke2-version' | 'expires-at'
 
 // Longer than baking takes, so that the machine deletes itself only when the run was killed. In seconds.
 const MACHINE_TTL = 2 * 3600
 
 /** Makes an image, and deletes everything else that it has created. */
-export async function runBakeImage(inputs: Inputs, kit: Kit<Output>): Promise<void> {
+export async function runBakeImage(inputs: BakeInputs, kit: Kit<BakeOutput>): Promise<void> {
   // The machine is a cluster by itself, so that it has a lease and is deleted like every other cluster, also after a crash.
   const given = {
     ...inputs.given,

@@ -19,8 +19,8 @@ import { undoInterruptedSave } from './phases/resume-original.ts'
 import { findSaves } from './platform/saves.ts'
 import { findSaveOfDeleted, saveCluster } from './save-cluster.ts'
 
-type Inputs = Parsed<{ as: string; then: 'start' | 'delete'; ttl: number }>
-type Output = 'saved' | 'image-ids' | 'expires-at'
+type SaveActionInputs = Parsed<{ as: string; then: 'start' | 'delete'; ttl: number }>
+type SaveOutput = 'saved' | 'image-ids' | 'expires-at'
 
 const deletionOf = (context: Context): TeardownContext => ({
   ...context,
@@ -29,9 +29,9 @@ const deletionOf = (context: Context): TeardownContext => ({
   reason: { because: 'named', by: 'then' },
 })
 
-type SaveInputs = Inputs & { readonly isTtlGiven: boolean }
+type SaveInputs = SaveActionInputs & { readonly isTtlGiven: boolean }
 
-const save: Operation<SaveInputs, Plan, Output> = {
+const save: Operation<SaveInputs, Plan, SaveOutput> = {
   name: 'save',
   finishes: ['save'],
   tolerates: ['settings'],
@@ -48,13 +48,13 @@ const save: Operation<SaveInputs, Plan, Output> = {
 }
 
 /** Saves a cluster, and then starts it again or deletes it. */
-export function runSave(inputs: Inputs, kit: Kit<Output>): Promise<Plan> {
+export function runSave(inputs: SaveActionInputs, kit: Kit<SaveOutput>): Promise<Plan> {
   // `ttl` is that of the save: the cluster keeps its own.
   const { ttl = NOT_GIVEN, ...given } = inputs.given
   return operate(save, { ...inputs, given, isTtlGiven: ttl !== NOT_GIVEN }, kit)
 }
 
-async function saveThen(context: Context, inputs: SaveInputs, kit: Kit<Output>): Promise<void> {
+async function saveThen(context: Context, inputs: SaveInputs, kit: Kit<SaveOutput>): Promise<void> {
   const { as: name } = inputs
   const lifetime = inputs.isTtlGiven
     ? inputs.ttl

@@ -2,7 +2,7 @@ import { type ContextKit, openContext } from '../../context/open-context.ts'
 import type { Settings } from '../../decisions/settings/settings.ts'
 import { allNodes } from '../../decisions/state/nodes.ts'
 import { cancelledBySignals } from '../../entry/cli/cancel.ts'
-import type { Call } from '../../entry/cli/commands.ts'
+import type { CommandCall } from '../../entry/cli/commands.ts'
 import { exitCodes } from '../../entry/cli/exit-codes.ts'
 import { isLive, print } from '../../entry/cli/output.ts'
 import { createKit } from '../../entry/cli/run-action.ts'
@@ -22,7 +22,7 @@ const GRACE_SECONDS = 10
  * Deletes a cluster. A person at a terminal first gets time to notice that it is a long-lived one. A question instead would block scripts
  * that run in a terminal, as all of Buildkite's do, and leave their machines running.
  */
-export async function downCommand(action: typeof teardown, call: Call): Promise<number> {
+export async function downCommand(action: typeof teardown, call: CommandCall): Promise<number> {
   const inputs = parseInputs(action.inputs, call.values)
   if (isLive(call) && !inputs['dry-run']) {
     const signal = cancelledBySignals('Nothing was deleted.')
@@ -52,7 +52,7 @@ const DAY = 86_400_000
  */
 async function describeLongLived(
   { 'cluster-name': clusterName, 'aws-region': awsRegion }: Pick<Settings, 'cluster-name' | 'aws-region'>,
-  kit: ContextKit & Pick<Call, 'asOf'>,
+  kit: ContextKit & Pick<CommandCall, 'asOf'>,
 ): Promise<string | undefined> {
   try {
     const context = openContext({ clusterName, awsRegion }, kit)

@@ -17,7 +17,7 @@ import { OUTCOME } from '../../runtime/events.ts'
 import { step } from '../../runtime/next-step.ts'
 import { awaitEarlierVerifications } from '../../verify/finish-verification.ts'
 
-type Inputs = Pick<Settings, 'cluster-name' | 'aws-region' | 'timeout' | 'on-busy' | 'protect'> & {
+type DownInputs = Pick<Settings, 'cluster-name' | 'aws-region' | 'timeout' | 'on-busy' | 'protect'> & {
   'only-own': boolean
   'keep-existing': boolean
   'dry-run': boolean
@@ -25,7 +25,7 @@ type Inputs = Pick<Settings, 'cluster-name' | 'aws-region' | 'timeout' | 'on-bus
 }
 
 export async function runTeardown(
-  { 'cluster-name': cluster, 'aws-region': region, timeout, ...options }: Inputs,
+  { 'cluster-name': cluster, 'aws-region': region, timeout, ...options }: DownInputs,
   kit: Kit<'residue' | 'removed' | 'doubtful'>,
 ): Promise<void> {
   const { signal, output } = kit

@@ -2,7 +2,7 @@ import * as z from 'zod'
 import type { ContextKit } from '../../context/open-context.ts'
 import { MAX_SCRIPT_BYTES } from '../../decisions/values/script.ts'
 import { cancelledBySignals } from '../../entry/cli/cancel.ts'
-import type { Call } from '../../entry/cli/commands.ts'
+import type { CommandCall } from '../../entry/cli/commands.ts'
 import { printOutput, write } from '../../entry/cli/exec-output.ts'
 import { exitCodes } from '../../entry/cli/exit-codes.ts'
 import { isLive, openScreen } from '../../entry/cli/output.ts'
@@ -16,7 +16,7 @@ import { type ExecOptions, execOnNodes } from './exec.ts'
 import { describeFailures, EXIT_CODES, exitCodeOfAll, type NodeResult } from './node-results.ts'
 
 /** Runs a program on nodes, and exits with the highest of their exit codes. */
-export async function execCommand(options: ExecInputs, call: Call): Promise<number> {
+export async function execCommand(options: ExecInputs, call: CommandCall): Promise<number> {
   const inputs = { ...parseCall(options, call), asOf: call.asOf }
   const signal = cancelledBySignals(
     'Stopping the command on the nodes.',
@@ -56,7 +56,7 @@ export async function execCommand(options: ExecInputs, call: Call): Promise<numb
 }
 
 /** Input that no node has read stays in stdin, if possible. */
-async function runWithStdin(call: Call, options: ExecOptions, kit: ContextKit): Promise<NodeResult[]> {
+async function runWithStdin(call: CommandCall, options: ExecOptions, kit: ContextKit): Promise<NodeResult[]> {
   const { input, putBack } = await readStdin(kit)
   const nodes = await execOnNodes(options, { arguments: call.command, input }, kit).catch(
     (error: unknown) => {
@@ -72,7 +72,7 @@ async function runWithStdin(call: Call, options: ExecOptions, kit: ContextKit): 
 }
 
 /** @throws UserError with all faults */
-function parseCall(options: ExecInputs, { values, command }: Call) {
+function parseCall(options: ExecInputs, { values, command }: CommandCall) {
   const schema = z.object(options).superRefine(
     (_, context) => {
       if (!command.length) context.addIssue('the command is missing. Put it after --, as in -- uptime')

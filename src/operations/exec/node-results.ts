@@ -43,9 +43,12 @@ export function describeFailures(results: readonly NodeResult[]): string | undef
   return failures.length ? shorten(groupLines(failures), 10) : undefined
 }
 
-type Stream = 'stdout' | 'stderr'
+type StreamName = 'stdout' | 'stderr'
 
-export function bytesOf(result: Pick<NodeResult, Stream | `${Stream}Base64`>, stream: Stream): Buffer {
+export function bytesOf(
+  result: Pick<NodeResult, StreamName | `${StreamName}Base64`>,
+  stream: StreamName,
+): Buffer {
   const base64 = result[`${stream}Base64`]
   return base64 === undefined ? Buffer.from(result[stream]) : Buffer.from(base64, 'base64')
 }

@@ -22,7 +22,7 @@ const BALANCER_MS = 2_000
 type AccessKit = Kit<'kubeconfig-path'>
 
 /** The cluster to connect to, and how. */
-export interface Access {
+export interface ApiConnection {
   readonly aws: Pick<Context['aws'], 'ssm' | 'region'>
   readonly spec: Pick<Context['spec'], 'clusterName' | 'apiAccess'>
 }
@@ -31,7 +31,7 @@ export interface Access {
  * Connects the next steps of the job to the cluster's API. A failed connection causes a warning only, as the cluster itself works.
  * Does nothing while the cluster has no kubeconfig yet.
  */
-export async function openApiAccess(access: Access, kit: AccessKit): Promise<void> {
+export async function openApiAccess(access: ApiConnection, kit: AccessKit): Promise<void> {
   if (access.spec.apiAccess === 'none') return
   const log = kit.log.scoped('api-access')
   const kubeconfig = await writeKubeconfig(access, kit)
@@ -54,7 +54,7 @@ function publish(path: string, kubeconfigPath: string, kit: AccessKit): void {
 
 /** @throws UserError when the API can't be reached as `api-access` says */
 export async function exportAccess(
-  access: Access,
+  access: ApiConnection,
   kubeconfig: KubeconfigFile,
   kit: AccessKit,
 ): Promise<void> {
@@ -75,7 +75,7 @@ export async function exportAccess(
 }
 
 /** The local cloud forwards a port on loopback to each listener of a load balancer. @returns the path of a kubeconfig for it, if there is one */
-async function openRelay({ spec }: Access, { api }: KubeconfigFile, kit: AccessKit) {
+async function openRelay({ spec }: ApiConnection, { api }: KubeconfigFile, kit: AccessKit) {
   const { hostname, port } = new URL(api.server)
   const relay = (await currentCloud().findRelays?.(hostname))?.[Number(port)]
   if (!relay) return undefined
@@ -97,7 +97,7 @@ async function probeApi(api: ApiAddress) {
 
 /** Starts a background process that forwards a local port to the API. @returns the path of a kubeconfig for it */
 async function openSession(
-  { aws, spec: { clusterName: cluster } }: Access,
+  { aws, spec: { clusterName: cluster } }: ApiConnection,
   { api }: KubeconfigFile,
   kit: AccessKit,
 ): Promise<string> {

@@ -69,13 +69,13 @@ export async function endJob(
   if (!kit.isWholeJob) endChain(record.clusterName, kit, ended && !hasFailed({ ...job, ...record }))
 }
 
-type Ending = Pick<EndedJob, 'ended' | 'status'>
+type JobEnding = Pick<EndedJob, 'ended' | 'status'>
 
 /**
  * With `wait-for: nodes` the verdict comes now, before the cluster is deleted. A cancelled job has no time for it, and is not green anyway.
  * @returns why the job fails, if it does. That is logged already, as the deletion may fail too
  */
-async function awaitVerdict(job: Ending, kit: Kit<string>): Promise<JobFailure | undefined> {
+async function awaitVerdict(job: JobEnding, kit: Kit<string>): Promise<JobFailure | undefined> {
   if (!awaitsVerdict(kit)) return undefined
   if (!job.ended || isCancelled(job)) {
     await stopVerification(kit)
@@ -93,7 +93,7 @@ async function awaitVerdict(job: Ending, kit: Kit<string>): Promise<JobFailure |
 async function finishCluster(
   record: JobRecord,
   lease: LeaseContext,
-  { ended, status }: Ending,
+  { ended, status }: JobEnding,
   kit: Kit<string>,
 ): Promise<void> {
   const job = { ...record, ended, keepOnFailure: record.hold !== undefined, status }

@@ -1,5 +1,5 @@
 import { openContext } from '../../context/open-context.ts'
-import type { Scene } from '../../decisions/workloads/problem.ts'
+import type { DiagnosisInput } from '../../decisions/workloads/problem.ts'
 import { type JobRecord, jobFiles } from '../../platform/github/job-files.ts'
 import { recordingOf } from '../../platform/github/job-records.ts'
 import { jobRedaction } from '../../platform/github/job-secrets.ts'
@@ -51,7 +51,11 @@ export async function explainFailure(record: JobRecord, kit: Kit): Promise<void>
 }
 
 /** Undefined if no server runs: the step has failed early, or a later one has deleted the cluster. */
-async function readCluster(record: JobRecord, logsOf: string[], kit: Kit): Promise<Scene | undefined> {
+async function readCluster(
+  record: JobRecord,
+  logsOf: string[],
+  kit: Kit,
+): Promise<DiagnosisInput | undefined> {
   const context = openContext(record, kit)
   const servers = (await context.nodes()).servers.filter(({ state }) => state === 'running')
   const recording = recordingOf(record.clusterName, kit)

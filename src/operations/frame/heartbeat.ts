@@ -23,14 +23,14 @@ export const MAX_SECONDS = 86_400
 /** How long a step waits for the servers to start or stop recording. */
 export const WAIT_MS = 10_000
 
-type Reach = Pick<Context, 'nodes' | 'runner' | 'clock' | 'signal'>
+type HeartbeatContext = Pick<Context, 'nodes' | 'runner' | 'clock' | 'signal'>
 
-export const runningServers = async ({ nodes }: Reach) =>
+export const runningServers = async ({ nodes }: HeartbeatContext) =>
   (await nodes()).servers.filter(({ state }) => state === 'running')
 
 /** Starts the recorders that don't run, and renews the others. @returns since when each server records */
 export async function renewRecorders(
-  context: Reach,
+  context: HeartbeatContext,
   { id, logsOf }: Recording,
   { seconds = LIFE_SECONDS, waitMs = WAIT_MS } = {},
 ): Promise<number[]> {
@@ -42,7 +42,7 @@ export async function renewRecorders(
 }
 
 /** Renews the recorders while the job lives, for at most a day. @throws only when the signal is aborted */
-export async function keepRecording(context: Reach, recording: Recording, isAlive = () => true) {
+export async function keepRecording(context: HeartbeatContext, recording: Recording, isAlive = () => true) {
   const { clock, signal } = context
   const until = clock.now() + MAX_SECONDS * 1000
   for (let failures = 0; failures < MAX_FAILURES && clock.now() < until; ) {

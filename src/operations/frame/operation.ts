@@ -17,7 +17,7 @@ import { currentCloud } from '../../platform/aws/cloud.ts'
 import type { DeferredAbort } from '../../runtime/defer-abort.ts'
 import type { Kit } from '../../runtime/define-action.ts'
 import { settingOf, step } from '../../runtime/next-step.ts'
-import type { Change } from '../../verify/measure-change.ts'
+import type { MeasuredChange } from '../../verify/measure-change.ts'
 import type { Finding } from '../../verify/report/report.ts'
 import type { Verification } from '../../verify/verify-run.ts'
 import type { Note } from './with-cluster-lease.ts'
@@ -60,7 +60,7 @@ export interface Work {
   /** Runs at the same time as `phases`. */
   readonly duringPhases?: ((context: Context) => Promise<void>) | undefined
   /** Phases that follow, while requests measure what the cluster's users notice. */
-  readonly change?: (Change & { readonly phases: Phases }) | undefined
+  readonly change?: (MeasuredChange & { readonly phases: Phases }) | undefined
   /** Wraps the change and the verification, to run the user's command at the same time. */
   readonly aroundChange?: (work: () => Promise<void>) => Promise<void>
   readonly verify?: Verification

@@ -1,13 +1,13 @@
 import type { Context } from '../../context/context.ts'
 import { allNodes, type ClusterNode } from '../../decisions/state/nodes.ts'
-import type { Scene } from '../../decisions/workloads/problem.ts'
+import type { DiagnosisInput } from '../../decisions/workloads/problem.ts'
 import { loadedImages } from '../../features/container-images/platform/image-lists.ts'
 import { currentCloud } from '../../platform/aws/cloud.ts'
 import { readLinks } from '../../platform/nodes/read-links.ts'
 import { readWorkloads, type WorkloadQuery } from '../../platform/nodes/read-workloads.ts'
 import { anySignal } from '../../runtime/any-signal.ts'
 
-type Reach = Pick<Context, 'aws' | 'runner' | 'signal' | 'nodes' | 'balancer'> & {
+type SnapshotContext = Pick<Context, 'aws' | 'runner' | 'signal' | 'nodes' | 'balancer'> & {
   spec: { clusterName: string }
 }
 
@@ -17,12 +17,12 @@ const LINKS = { namespaces: [], withinSeconds: 10 }
 
 /** Reads the cluster's workloads, their dependencies, loaded images and exposed ports. @throws UserError if none of the servers answers */
 export async function readScene(
-  context: Reach & Pick<Context, 'clock'>,
+  context: SnapshotContext & Pick<Context, 'clock'>,
   servers: readonly ClusterNode[],
   query: Omit<WorkloadQuery, 'withTraffic'>,
-): Promise<Scene> {
+): Promise<DiagnosisInput> {
   const { aws, runner, signal, spec, clock } = context
-  const known: Pick<Scene, 'loadedImages' | 'exposed' | 'entryNode' | 'links'> = {
+  const known: Pick<DiagnosisInput, 'loadedImages' | 'exposed' | 'entryNode' | 'links'> = {
     loadedImages: [],
     exposed: [],
   }
@@ -46,7 +46,7 @@ export async function readScene(
   }
 }
 
-async function readEntries(context: Reach): Promise<Pick<Scene, 'exposed' | 'entryNode'>> {
+async function readEntries(context: SnapshotContext): Promise<Pick<DiagnosisInput, 'exposed' | 'entryNode'>> {
   const [nodes, state, entry] = await Promise.all([
     context.nodes().then(allNodes),
     context.balancer().then((balancer) => balancer?.readState(context)),

@@ -5,7 +5,7 @@ import { timeTag } from '../../decisions/state/tags.ts'
 import { compact } from '../../runtime/compact.ts'
 import { table } from '../../runtime/markdown-table.ts'
 
-interface Standing {
+interface UsageStanding {
   /** Milliseconds since the epoch. */
   readonly expiresAt: number
   /** Milliseconds since the epoch. */
@@ -18,7 +18,7 @@ interface Standing {
 export function usageMarkdown(
   { clusterName: name, awsRegion }: { clusterName: string; awsRegion: string },
   spec: ClusterSpec,
-  { expiresAt, now, isCharged }: Standing,
+  { expiresAt, now, isCharged }: UsageStanding,
 ): string {
   const isProtected = expiresAt === NEVER
   const command = (verb: string, rest: string) =>
@@ -53,7 +53,7 @@ export function usageMarkdown(
 }
 
 /** As policies/README.md assigns them. */
-function policiesFor(spec: ClusterSpec, { expiresAt, isCharged }: Omit<Standing, 'now'>) {
+function policiesFor(spec: ClusterSpec, { expiresAt, isCharged }: Omit<UsageStanding, 'now'>) {
   const files = (...roles: (string | false | undefined)[]) =>
     compact(roles)
       .map((role) => `${role}.json`)

@@ -1,11 +1,11 @@
 import { cancelledBySignals } from '../../entry/cli/cancel.ts'
-import type { Call } from '../../entry/cli/commands.ts'
+import type { CommandCall } from '../../entry/cli/commands.ts'
 import { exitCodes } from '../../entry/cli/exit-codes.ts'
 import { print, printRecord } from '../../entry/cli/output.ts'
 import { createKit } from '../../entry/cli/run-action.ts'
 import { reportMissingProgram } from '../../entry/cli/run-command.ts'
 import { NO_PROGRAM } from '../../entry/cli/run-program.ts'
-import { conclude, newSession, runWithEnd, type Use, useProgram } from '../../entry/cli/run-with-end.ts'
+import { conclude, newSession, runWithEnd, type UseRun, useProgram } from '../../entry/cli/run-with-end.ts'
 import { quietScreen } from '../../entry/cli/screen/screen.ts'
 import { systemClock } from '../../runtime/clock.ts'
 import { parseInputs } from '../../runtime/inputs.ts'
@@ -13,7 +13,7 @@ import { apiAccessFault } from '../frame/api-access.ts'
 import type { kubeconfig } from './definition.ts'
 
 /** Connects to a cluster's API for the user's command, or until Ctrl-C. */
-export async function kubeconfigCommand(action: typeof kubeconfig, call: Call): Promise<number> {
+export async function kubeconfigCommand(action: typeof kubeconfig, call: CommandCall): Promise<number> {
   const inputs = parseInputs(action.inputs, call.values)
   if (reportMissingProgram(call)) return NO_PROGRAM
   const lastWords = 'Closing the connection.'
@@ -33,7 +33,7 @@ export async function kubeconfigCommand(action: typeof kubeconfig, call: Call): 
 const CHECK_EVERY_MS = 1_000
 
 /** Keeps the connection for other terminals until Ctrl-C, or until the cluster is gone. */
-const keepConnected: Use = async ({ call, session, signal }) => {
+const keepConnected: UseRun = async ({ call, session, signal }) => {
   const path = session.variables.get('KUBECONFIG')
   print(call, `\nIn another terminal:\n\n  export KUBECONFIG=${path}\n\nCtrl-C here closes the connection.`)
   printRecord(call, 'ready', { kubeconfig: path })

@@ -4,7 +4,7 @@ import { jobFiles } from '../../platform/github/job-files.ts'
 import { findRecording } from '../../platform/github/job-records.ts'
 import { jobRedaction } from '../../platform/github/job-secrets.ts'
 import type { CollectedFiles } from '../../platform/nodes/collect-files.ts'
-import type { Diagnosis } from '../../platform/nodes/diagnosis.ts'
+import type { NodeDiagnosis } from '../../platform/nodes/diagnosis.ts'
 import type { Kit } from '../../runtime/define-action.ts'
 import { firstLineOf } from '../../runtime/errors.ts'
 import { plain } from '../../runtime/markdown-table.ts'
@@ -33,7 +33,7 @@ const QUERY = { maxLines: 5_000, maxPacked: 500_000, withinSeconds: 60 }
 /** Why applications don't work, and the logs of `logsOf`. If no server can tell, the lines say so. */
 export async function diagnosePods(
   context: Context<ClusterRef>,
-  found: readonly Diagnosis[],
+  found: readonly NodeDiagnosis[],
   logsOf: readonly string[],
   env: Kit['env'],
 ): Promise<PodDiagnosis> {

@@ -4,7 +4,7 @@ import { basename, dirname, join } from 'node:path'
 import { promisify } from 'node:util'
 import type { ClusterNode } from '../../decisions/state/nodes.ts'
 import type { CollectedFiles } from '../../platform/nodes/collect-files.ts'
-import { type Diagnosis, diagnosisLines } from '../../platform/nodes/diagnosis.ts'
+import { diagnosisLines, type NodeDiagnosis } from '../../platform/nodes/diagnosis.ts'
 import { withPath, writeTextFile } from '../../runtime/write-fault.ts'
 
 const SUMMARY = 'summary.txt'
@@ -14,7 +14,7 @@ export const CLUSTER_FOLDER = 'cluster'
 export async function writeDiagnoses(
   directory: string,
   cluster: string,
-  found: readonly Diagnosis[],
+  found: readonly NodeDiagnosis[],
   aboutPods: readonly string[] = [],
 ): Promise<void> {
   await Promise.all(found.map((one) => writeTexts(join(directory, one.machine.name), textsOf(one))))
@@ -24,7 +24,7 @@ export async function writeDiagnoses(
   )
 }
 
-const textsOf = ({ machine, log, pods, console, fault }: Diagnosis): CollectedFiles['files'] => [
+const textsOf = ({ machine, log, pods, console, fault }: NodeDiagnosis): CollectedFiles['files'] => [
   ['node.log', log || `${fault}\n`],
   ...(pods ? [['pods.log', `${pods}\n`] as const] : []),
   ...(console ? [['console.log', console] as const] : []),
@@ -53,7 +53,7 @@ export async function writeTexts(folder: string, files: CollectedFiles['files'])
 export async function packDiagnoses(
   directory: string,
   cluster: string,
-  found: readonly Diagnosis[],
+  found: readonly NodeDiagnosis[],
 ): Promise<string> {
   const folder = basename(directory)
   const archive = `diagnosis-${cluster}.tar.gz`

@@ -16,10 +16,10 @@ import {
 import { collectLogs } from '../../platform/nodes/collect-logs.ts'
 import {
   chooseForWholeLogs,
-  type Diagnosis,
   diagnoses,
   diagnosisLines,
   diagnosisTable,
+  type NodeDiagnosis,
 } from '../../platform/nodes/diagnosis.ts'
 import type { NodeRunner } from '../../platform/nodes/node-runner.ts'
 import { redactSecrets } from '../../platform/nodes/redact-secrets.ts'
@@ -30,10 +30,10 @@ import { pluralize } from '../../runtime/pluralize.ts'
 import { diagnosePods, type PodDiagnosis } from './diagnose-pods.ts'
 import { CLUSTER_FOLDER, packDiagnoses, writeDiagnoses, writeTexts } from './diagnosis-files.ts'
 
-type Inputs = Pick<Settings, 'cluster-name' | 'aws-region'> & Partial<Pick<Settings, 'logs-of'>>
+type LogsInputs = Pick<Settings, 'cluster-name' | 'aws-region'> & Partial<Pick<Settings, 'logs-of'>>
 
 export async function runNodeLogs(
-  { 'cluster-name': cluster, 'aws-region': region, 'logs-of': logsOf = [] }: Inputs,
+  { 'cluster-name': cluster, 'aws-region': region, 'logs-of': logsOf = [] }: LogsInputs,
   kit: Kit<'directory' | 'archive' | 'cause'>,
 ): Promise<void> {
   const context = openContext({ clusterName: cluster, awsRegion: region }, kit)
@@ -68,7 +68,7 @@ async function diagnose(
   runner: NodeRunner,
   cluster: string,
   kit: Kit,
-): Promise<Diagnosis[]> {
+): Promise<NodeDiagnosis[]> {
   const { servers, agents } = clusterNodes(await findMachines(aws, cluster))
   const machines = [...servers, ...agents]
   // In a job this follows a failure, which may have created nothing: a second error would hide the first.
@@ -103,9 +103,9 @@ async function readConsoles(aws: AwsClients, machines: readonly ClusterNode[]): 
 export async function addWholeLogs(
   runner: NodeRunner,
   directory: string,
-  found: readonly Diagnosis[],
+  found: readonly NodeDiagnosis[],
   { clock, env, log, signal }: Pick<Kit, 'clock' | 'env' | 'log' | 'signal'>,
-): Promise<Diagnosis[]> {
+): Promise<NodeDiagnosis[]> {
   const chosen = chooseForWholeLogs(found)
   log.info(`copying the full logs of ${pluralize(chosen.length, 'machine')}`)
   const options = { runner, clock, signal }

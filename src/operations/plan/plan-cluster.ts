@@ -25,7 +25,7 @@ import type { Image } from '../../platform/aws/find-image.ts'
 import { type SimulatedRights, simulateRights, withoutRefuted } from './simulate-rights.ts'
 
 /** What a run would do. Written to a JSON file, so its keys stay as they are. It contains no secret. */
-export interface Plan {
+export interface ClusterPlan {
   readonly version: 1
   readonly cluster: string
   readonly region: string
@@ -57,7 +57,7 @@ export interface Plan {
  * Finds out what exists and what a run would add. Creates and changes nothing.
  * @throws UserError with every invalid setting, as the run itself would
  */
-export async function planCluster(context: Context): Promise<Plan> {
+export async function planCluster(context: Context): Promise<ClusterPlan> {
   const { spec, aws } = context
   lifecycleFor(spec).assertPlannable?.()
   const choice = await chooseMachines(context)

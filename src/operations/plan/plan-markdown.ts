@@ -4,7 +4,7 @@ import { refusalsOf, type TriedCall } from '../../phases/plan/plan-permissions.t
 import { exceededQuotas } from '../../phases/plan/plan-quotas.ts'
 import { plain, table } from '../../runtime/markdown-table.ts'
 import { pluralize } from '../../runtime/pluralize.ts'
-import type { Plan } from './plan-cluster.ts'
+import type { ClusterPlan } from './plan-cluster.ts'
 
 const MARKS = { create: '+', keep: '=', start: '▶', extra: '!' } as const
 const DESCRIPTIONS = {
@@ -15,7 +15,7 @@ const DESCRIPTIONS = {
 } as const
 
 /** The plan as Markdown for the job summary. */
-export function planMarkdown(plan: Plan): string {
+export function planMarkdown(plan: ClusterPlan): string {
   const obstacles = obstaclesOf(plan).map((one) => `- ❌ ${plain(one)}`)
   return [
     `## Plan: ${headlineOf(plan)}`,
@@ -33,7 +33,7 @@ export function planMarkdown(plan: Plan): string {
 }
 
 /** What a run would do, or how many problems would make it fail. */
-export function headlineOf(plan: Plan): string {
+export function headlineOf(plan: ClusterPlan): string {
   const { cluster, exists, resources } = plan
   const obstacles = obstaclesOf(plan).length
   if (obstacles) return `this would fail for ${cluster}: ${pluralize(obstacles, 'problem')} to fix first`
@@ -44,7 +44,7 @@ export function headlineOf(plan: Plan): string {
 }
 
 /** `3 machines and 1 other resource`; empty if nothing is created. */
-function describeAdded(resources: Plan['resources']): string {
+function describeAdded(resources: ClusterPlan['resources']): string {
   // Machines that are launched together have one row, such as `3 instances`.
   const counts = resources
     .filter(({ change }) => change === 'create')
@@ -59,14 +59,14 @@ function describeAdded(resources: Plan['resources']): string {
     .join(' and ')
 }
 
-function bakedImages({ images }: Plan): string[] {
+function bakedImages({ images }: ClusterPlan): string[] {
   const ids = new Set(images.flatMap(({ id, baked }) => (baked ? [id] : [])))
   return ids.size
     ? [`New machines start from ${[...ids].join(' and ')}, with RKE2 preinstalled by bake-image.`]
     : []
 }
 
-const resourcesTable = ({ resources }: Plan) =>
+const resourcesTable = ({ resources }: ClusterPlan) =>
   table(
     ['', 'resource', 'name', 'a run', ''],
     resources.map(({ kind, name, change, detail }) => [
@@ -78,7 +78,7 @@ const resourcesTable = ({ resources }: Plan) =>
     ]),
   )
 
-const zonesTable = ({ zones }: Plan) =>
+const zonesTable = ({ zones }: ClusterPlan) =>
   [
     '### Zones',
     table(
@@ -87,7 +87,7 @@ const zonesTable = ({ zones }: Plan) =>
     ),
   ].join('\n\n')
 
-const timeTable = ({ time }: Plan) =>
+const timeTable = ({ time }: ClusterPlan) =>
   [
     `### Expected time: ${minutes(time.total)}`,
     table(
@@ -104,7 +104,7 @@ function minutes([least, most]: readonly [number, number]): string {
     : `${Math.round(least / 6) / 10} to ${Math.round(most / 6) / 10} min`
 }
 
-function costTable({ cost: estimate, expiresAt }: Plan): string {
+function costTable({ cost: estimate, expiresAt }: ClusterPlan): string {
   if ('unknown' in estimate) return `### Cost: unknown\n\n${estimate.unknown}.`
   const { lines, usdPerHour, usdUntilExpiry } = estimate.cost
   if (!lines.length) return '### Cost: none\n\nYour own machines cost nothing in AWS.'
@@ -124,7 +124,7 @@ function costTable({ cost: estimate, expiresAt }: Plan): string {
   ].join('\n\n')
 }
 
-function quotasTable({ quotas: added }: Plan): string {
+function quotasTable({ quotas: added }: ClusterPlan): string {
   if (!('quotas' in added)) return `### Quotas: unknown\n\n${added.unknown}.`
   if (!added.quotas.length) return '### Quotas\n\nThis would use no additional quota.'
   return [
@@ -141,7 +141,7 @@ function quotasTable({ quotas: added }: Plan): string {
   ].join('\n\n')
 }
 
-function rightsTable({ rights }: Plan): string {
+function rightsTable({ rights }: ClusterPlan): string {
   if ('unknown' in rights)
     return `### Permissions, checked with IAM’s simulator: unknown\n\n${rights.unknown}.`
   const files = rights.policies.map((policy) => `policies/${policy}.json`).join(' and ')
@@ -168,7 +168,7 @@ function rightsTable({ rights }: Plan): string {
   ].join('\n\n')
 }
 
-function callsTable({ calls }: Plan): string {
+function callsTable({ calls }: ClusterPlan): string {
   if (!calls.length) return '### Permissions\n\nThere are no EC2 calls to test with DryRun.'
   return [
     '### Permissions, tested with EC2’s DryRun',
@@ -192,7 +192,7 @@ const describeCall = ({ allowed }: TriedCall) =>
 
 /** What would make a run fail, as far as it could be checked: one sentence for each problem. */
 export function obstaclesOf(
-  plan: Pick<Plan, 'quotas' | 'calls' | 'rights' | 'strangers' | 'overBudget'>,
+  plan: Pick<ClusterPlan, 'quotas' | 'calls' | 'rights' | 'strangers' | 'overBudget'>,
 ): string[] {
   const { quotas, calls, rights, strangers, overBudget } = plan
   const denied = 'denied' in rights ? rights.denied : []

@@ -19,7 +19,7 @@ import { silentLog } from '../../runtime/log.ts'
 import { plain } from '../../runtime/markdown-table.ts'
 import { formatNames } from '../../runtime/name-ranges.ts'
 import { writeTextFile } from '../../runtime/write-fault.ts'
-import { numbered, planOperation, type Plan as Steps } from '../frame/operation.ts'
+import { numbered, type Plan, planOperation } from '../frame/operation.ts'
 import { type CostOutput, reportCost } from '../frame/outputs.ts'
 import { scalePlanner } from '../scale/scale.ts'
 import { upPlanner } from '../up/plan-up.ts'
@@ -82,7 +82,7 @@ async function planSteps(opened: Context, context: Context, { chosen }: Requeste
       chosen: Object.fromEntries(Object.entries(chosen).filter(([key]) => names.includes(key))),
     }
     const options = { 'rke2-version': version, restart: false }
-    return (await planOperation<typeof options, Steps>(planner, opened, { options, requested })).plan.steps
+    return (await planOperation<typeof options, Plan>(planner, opened, { options, requested })).plan.steps
   }
   const attempt = async (command: PlannedSteps['command']): Promise<PlannedSteps> => {
     try {

@@ -11,7 +11,7 @@ import { setupRoleIn } from '../../decisions/setup/repository.ts'
 import { tagKeys } from '../../decisions/state/tags.ts'
 import { awsCode } from '../../platform/aws/errors.ts'
 import { callerIdentity } from '../../platform/aws/identity.ts'
-import { findRoleArn, simulatePrincipal, type Verdict } from '../../platform/aws/simulate.ts'
+import { findRoleArn, type PolicyDecision, simulatePrincipal } from '../../platform/aws/simulate.ts'
 import { batches } from '../../runtime/batches.ts'
 import { messageOf } from '../../runtime/errors.ts'
 
@@ -20,7 +20,7 @@ import { messageOf } from '../../runtime/errors.ts'
  * simulator could not be used.
  */
 export type SimulatedRights =
-  | ({ readonly policies: readonly PolicyRole[] } & Verdict)
+  | ({ readonly policies: readonly PolicyRole[] } & PolicyDecision)
   | { readonly unknown: string }
 
 // IAM throttles its simulator at a low rate.
@@ -46,7 +46,7 @@ export async function simulateRights(context: Context): Promise<SimulatedRights>
       endpoints: spec.createEndpoints,
       place,
     }).map((request) => ({ ...request, context: { ...ofOwnCluster, ...request.context } }))
-    const verdicts: Verdict[] = []
+    const verdicts: PolicyDecision[] = []
     for (const batch of batches(requests, CONCURRENCY))
       verdicts.push(
         ...(await Promise.all(batch.map((request) => simulatePrincipal(aws.iam, source, request)))),

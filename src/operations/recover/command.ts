@@ -1,5 +1,5 @@
 import { createInterface } from 'node:readline'
-import type { Call } from '../../entry/cli/commands.ts'
+import type { CommandCall } from '../../entry/cli/commands.ts'
 import { exitCodeOf, exitCodes } from '../../entry/cli/exit-codes.ts'
 import { print } from '../../entry/cli/output.ts'
 import { startRun } from '../../entry/cli/run-command.ts'
@@ -8,7 +8,7 @@ import { parseInputs } from '../../runtime/inputs.ts'
 import type { recover } from './definition.ts'
 
 /** Recovers a cluster. A person at a terminal sees what would be lost, and is asked. */
-export async function recoverCommand(action: typeof recover, call: Call): Promise<number> {
+export async function recoverCommand(action: typeof recover, call: CommandCall): Promise<number> {
   const inputs = parseInputs(action.inputs, call.values)
   const run = startRun(action, call)
   const { session, signal } = run

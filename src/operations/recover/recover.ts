@@ -20,7 +20,7 @@ import { numbered, type Operation, type Plan } from '../frame/operation.ts'
 import { recoveryPhases } from './recovery-phases.ts'
 import { surveyServers } from './survey-servers.ts'
 
-type Inputs = Parsed<VerifyInputs> & {
+type RecoverInputs = Parsed<VerifyInputs> & {
   confirm?: string | undefined
   'dry-run': boolean
   /** The output `steps` that a person has just confirmed. No other reset is done. */
@@ -28,12 +28,12 @@ type Inputs = Parsed<VerifyInputs> & {
 }
 
 /** Brings back a cluster without a quorum. Without a confirmation it only shows how. */
-export const runRecover = (inputs: Inputs, kit: Kit): Promise<void> =>
+export const runRecover = (inputs: RecoverInputs, kit: Kit): Promise<void> =>
   withProgress(kit, (log) => recoverCluster(inputs, { ...kit, log }))
 
-async function recoverCluster(inputs: Inputs, kit: Kit): Promise<void> {
+async function recoverCluster(inputs: RecoverInputs, kit: Kit): Promise<void> {
   const { confirm, confirmedSteps, 'dry-run': dryRun } = inputs
-  const recover: Operation<Inputs, Plan & { recovery: RecoveryPlan }> = {
+  const recover: Operation<RecoverInputs, Plan & { recovery: RecoveryPlan }> = {
     name: 'recover',
     finishes: ['removal'],
     tolerates: ['creation', 'drill', 'settings'],

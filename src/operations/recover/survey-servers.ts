@@ -1,5 +1,5 @@
 import type { Context } from '../../context/context.ts'
-import type { Inspected, Survey } from '../../decisions/recovery/recovery-plan.ts'
+import type { InspectedServer, RecoveryInspection } from '../../decisions/recovery/recovery-plan.ts'
 import type { ClusterNode, ClusterNodes } from '../../decisions/state/nodes.ts'
 import { awsCode } from '../../platform/aws/errors.ts'
 import { instancesWithAddress } from '../../platform/aws/instances.ts'
@@ -8,7 +8,7 @@ import { inspectData } from '../../platform/nodes/recovery-scripts.ts'
 import { runWhenFree } from './run-when-free.ts'
 
 /** Asks every server what it has of etcd, and EC2 for the machines of the other members. Changes nothing. */
-export async function surveyServers(context: Context): Promise<Survey> {
+export async function surveyServers(context: Context): Promise<RecoveryInspection> {
   const nodes = await context.nodes()
   const found = await Promise.all(nodes.servers.map((node) => inspect(context, node)))
   const inspected = found.filter((server) => 'members' in server)
@@ -17,7 +17,10 @@ export async function surveyServers(context: Context): Promise<Survey> {
 }
 
 /** Each server gets its own command: Run Command refuses all targets if one is not registered. */
-async function inspect(context: Context, node: ClusterNode): Promise<Inspected | Survey['unseen'][number]> {
+async function inspect(
+  context: Context,
+  node: ClusterNode,
+): Promise<InspectedServer | RecoveryInspection['unseen'][number]> {
   if (node.state !== 'running') return { node, why: `is ${sourceOf(node).wording.down(node)}` }
   try {
     const outcome = await runWhenFree(context, inspectData, node)
@@ -30,9 +33,9 @@ async function inspect(context: Context, node: ClusterNode): Promise<Inspected |
 
 async function findUntagged(
   { aws }: Context,
-  inspected: readonly Inspected[],
+  inspected: readonly InspectedServer[],
   { servers, agents }: ClusterNodes,
-): Promise<Survey['untagged']> {
+): Promise<RecoveryInspection['untagged']> {
   const vpcId = inspected[0]?.node.vpcId
   if (!vpcId) return []
   const addresses = new Set(inspected.flatMap(({ members }) => members.map(({ address }) => address)))

@@ -27,7 +27,9 @@ import type { TrafficInputs } from '../../verify/traffic-inputs.ts'
 import type { Operation, Plan, Planner } from '../frame/operation.ts'
 import { guardPaths } from './guard-paths.ts'
 
-type Inputs = Parsed<TrafficInputs & ReportPaths & { 'drain-timeout': number; confirm?: string | undefined }>
+type ScaleInputs = Parsed<
+  TrafficInputs & ReportPaths & { 'drain-timeout': number; confirm?: string | undefined }
+>
 
 export const scalePlanner: Planner<unknown, Plan & CheckedPlan> = {
   name: 'scale',
@@ -55,7 +57,7 @@ export const scalePlanner: Planner<unknown, Plan & CheckedPlan> = {
 }
 
 /** Changes the size of a cluster. */
-export const scale: Operation<Inputs, Plan & CheckedPlan> = {
+export const scale: Operation<ScaleInputs, Plan & CheckedPlan> = {
   ...scalePlanner,
   reportsSteps: true,
   work(plan, inputs, { log, tempDirectory }) {

@@ -18,10 +18,10 @@ import { type UpPlan, upPlanner } from '../up/plan-up.ts'
 import { startPhases } from '../up/up.ts'
 
 /** Without the input, `teardown` in config deletes nothing: the next phases may run in other jobs. */
-type Inputs = Parsed<{ readonly teardown?: string | undefined }>
+type ProvisionInputs = Parsed<{ readonly teardown?: string | undefined }>
 
 /** The action provision-nodes. It has the plan of `up`, so it refuses the same runs before anything is created. */
-export const beginChain: Operation<Inputs, UpPlan, CostOutput> = {
+export const beginChain: Operation<ProvisionInputs, UpPlan, CostOutput> = {
   ...upPlanner,
   name: 'provision-nodes',
   finishes: ['save', 'copy', 'creation', 'drill'],

@@ -15,7 +15,7 @@ import type { Kit } from '../../runtime/define-action.ts'
 import { NOT_GIVEN } from '../../runtime/inputs.ts'
 import type { PhaseName } from './single-phase.ts'
 
-type Inputs<Name extends PhaseName> = z.ZodObject<ReturnType<typeof inputsFor<'on-cluster' | Name>>>
+type PhaseInputs<Name extends PhaseName> = z.ZodObject<ReturnType<typeof inputsFor<'on-cluster' | Name>>>
 
 /** An action that is one phase of the chain, after provision-nodes. */
 const phaseAction = <Name extends PhaseName>(metadata: {
@@ -24,7 +24,7 @@ const phaseAction = <Name extends PhaseName>(metadata: {
   description: string
   icon: string
   outputs?: Record<string, string>
-}): OperationDefinition<Inputs<Name>> =>
+}): OperationDefinition<PhaseInputs<Name>> =>
   defineOperation({
     ...metadata,
     inputs: inputsOf(inputsFor<'on-cluster' | Name>('on-cluster', metadata.id)),

@@ -63,7 +63,7 @@ export interface SweptCluster extends ClusterView, SweepDecision {
   readonly failure?: string
 }
 
-type LimitedContext = SweepContext & { readonly limit: AgeLimit | undefined }
+type LimitedSweepContext = SweepContext & { readonly limit: AgeLimit | undefined }
 
 /** What a sweep collects across all clusters. */
 export interface SweepResults {
@@ -84,7 +84,7 @@ interface Candidate {
  * @returns undefined if nothing of it exists
  */
 export const sweepCluster = (
-  context: LimitedContext,
+  context: LimitedSweepContext,
   candidate: Candidate,
   results: SweepResults,
 ): Promise<SweptCluster | undefined> =>
@@ -105,7 +105,7 @@ export const failedCluster = ({ name, listed }: Candidate, error: unknown): Swep
 
 /** Searches again: since the list was made, another run may have created or deleted a cluster of this name. */
 async function sweepOne(
-  context: LimitedContext,
+  context: LimitedSweepContext,
   { name, listed }: Candidate,
   results: SweepResults,
 ): Promise<SweptCluster | undefined> {
@@ -199,7 +199,7 @@ async function planDeletion(
 
 /** The age comes first, because only that reason lifts a protection which a pull request has set. */
 async function decide(
-  { aws, clock, limit }: LimitedContext,
+  { aws, clock, limit }: LimitedSweepContext,
   cluster: FoundCluster,
 ): Promise<SweepDecision & { reason: Reason }> {
   if (limit && cluster.name.startsWith(PULL_REQUEST_PREFIX)) {

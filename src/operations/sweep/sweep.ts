@@ -13,13 +13,13 @@ import { plain, table } from '../../runtime/markdown-table.ts'
 import type { SweptCluster } from './sweep-cluster.ts'
 import { type Sweep, sweep as sweepClusters } from './sweep-clusters.ts'
 
-type Inputs = Pick<Settings, 'aws-region' | 'timeout'> & {
+type SweepInputs = Pick<Settings, 'aws-region' | 'timeout'> & {
   'dry-run': boolean
   'delete-saved': readonly string[]
 }
 
 export async function runSweep(
-  { 'aws-region': region, timeout, 'dry-run': dryRun, 'delete-saved': unwanted }: Inputs,
+  { 'aws-region': region, timeout, 'dry-run': dryRun, 'delete-saved': unwanted }: SweepInputs,
   kit: Kit<'swept' | 'kept' | 'images' | 'report' | 'doubtful'>,
 ): Promise<void> {
   const { log, output } = kit

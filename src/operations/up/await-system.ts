@@ -1,5 +1,6 @@
 import type { Context } from '../../context/context.ts'
 import {
+  type ComponentProblem,
   type Components,
   configuredBy,
   findLasting,
@@ -7,7 +8,6 @@ import {
   isDns,
   isRequired,
   SYSTEM_SECONDS,
-  type Trouble,
 } from '../../decisions/failures/components.ts'
 import { type Crash, isNeeded, watchCrashes } from '../../decisions/failures/crash-loop.ts'
 import { INGRESS_PORTS } from '../../decisions/settings/exposed-ports.ts'
@@ -42,7 +42,7 @@ export async function awaitSystemPods(context: Context, scope: 'dns' | 'all'): P
   const what = scope === 'all' ? 'kube-system' : `the cluster’s DNS${others}`
   const findCertain = watchCrashes()
   const reportCauses = causeReporter(log)
-  let troubles: readonly (Crash | Trouble)[] = []
+  let troubles: readonly (Crash | ComponentProblem)[] = []
   return waitFor({
     ...context,
     what,

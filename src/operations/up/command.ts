@@ -1,6 +1,6 @@
 import { previewSpec } from '../../context/read-spec.ts'
 import { cancelledBySignals } from '../../entry/cli/cancel.ts'
-import type { Call } from '../../entry/cli/commands.ts'
+import type { CommandCall } from '../../entry/cli/commands.ts'
 import { exitCodeOf } from '../../entry/cli/exit-codes.ts'
 import { describeKeptCluster, describeStays, describeUnknown } from '../../entry/cli/kept-cluster.ts'
 import { print } from '../../entry/cli/output.ts'
@@ -11,7 +11,7 @@ import {
   newSession,
   runPrinted,
   runWithEnd,
-  type Use,
+  type UseRun,
   useProgram,
 } from '../../entry/cli/run-with-end.ts'
 import { sourceFor } from '../../platform/machines/find-machines.ts'
@@ -22,7 +22,7 @@ import { finishVerification } from '../../verify/finish-verification.ts'
 import type { cluster } from './definition.ts'
 
 /** Creates a cluster, runs the user's command with it, and then the action's post step. */
-export async function upCommand(action: typeof cluster, call: Call): Promise<number> {
+export async function upCommand(action: typeof cluster, call: CommandCall): Promise<number> {
   const name = nameOf(call)
   const inputs = parseInputs(action.inputs, {
     ...call.values,
@@ -54,7 +54,7 @@ export async function upCommand(action: typeof cluster, call: Call): Promise<num
 
 /** Runs the user's command. With `wait-for: nodes` the verdict comes after it, before the cluster is deleted. */
 const useThenVerify =
-  (action: typeof cluster, inputs: InputsOf<typeof cluster>): Use =>
+  (action: typeof cluster, inputs: InputsOf<typeof cluster>): UseRun =>
   async (run) => {
     const used = await useProgram(run)
     if (inputs['wait-for'] === 'verified' || run.signal.aborted) return used

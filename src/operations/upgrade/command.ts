@@ -1,4 +1,4 @@
-import type { Call } from '../../entry/cli/commands.ts'
+import type { CommandCall } from '../../entry/cli/commands.ts'
 import { print } from '../../entry/cli/output.ts'
 import { reportMissingProgram, reportUnusedAccess, startRun } from '../../entry/cli/run-command.ts'
 import { NO_PROGRAM } from '../../entry/cli/run-program.ts'
@@ -8,7 +8,7 @@ import { parseInputs } from '../../runtime/inputs.ts'
 import type { upgrade } from './definition.ts'
 
 /** Upgrades a cluster while the user's command runs, whose exit code counts. */
-export async function upgradeCommand(action: typeof upgrade, call: Call): Promise<number> {
+export async function upgradeCommand(action: typeof upgrade, call: CommandCall): Promise<number> {
   const hasCommand = call.command.length > 0
   const inputs = parseInputs(action.inputs, {
     ...call.values,

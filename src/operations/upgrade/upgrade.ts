@@ -34,15 +34,15 @@ import { runBeside } from './run-beside.ts'
 import { prepareUpgrade, type Upgrade, upgradeNodes } from './upgrade-nodes.ts'
 import { validateUpgrade } from './validate-upgrade.ts'
 
-interface Options {
+interface UpgradeOptions {
   readonly 'rke2-version'?: string | undefined
   readonly restart: boolean
   readonly 'drain-timeout'?: number | undefined
 }
-type Inputs = Parsed<VerifyInputs & ChangeLimitInputs & Options & { run?: string | undefined }>
-type UpgradePlan = Plan & { readonly upgrade: Upgrade; readonly writer: ClusterNode }
+type UpgradeInputs = Parsed<VerifyInputs & ChangeLimitInputs & UpgradeOptions & { run?: string | undefined }>
+type UpgradeRunPlan = Plan & { readonly upgrade: Upgrade; readonly writer: ClusterNode }
 
-export const upgradePlanner: Planner<Options, UpgradePlan> = {
+export const upgradePlanner: Planner<UpgradeOptions, UpgradeRunPlan> = {
   name: 'upgrade',
   finishes: ['settings'],
   restarts: true,
@@ -70,8 +70,8 @@ export const upgradePlanner: Planner<Options, UpgradePlan> = {
 
 /** Brings a cluster to another version, and applies pending settings. */
 export const upgrade: Operation<
-  Inputs,
-  UpgradePlan,
+  UpgradeInputs,
+  UpgradeRunPlan,
   ReportOutput | 'rke2-version' | 'kubeconfig-path' | 'exit-code'
 > = {
   ...upgradePlanner,
@@ -140,7 +140,7 @@ const describeConfig = ({ config }: Upgrade): string[] =>
   })
 
 /** @throws UserError with the findings, unless every check passes, or new settings or a restart may repair what fails */
-async function assertHealthy(context: Context, inputs: Inputs, kit: Kit<ReportOutput>): Promise<void> {
+async function assertHealthy(context: Context, inputs: UpgradeInputs, kit: Kit<ReportOutput>): Promise<void> {
   // Drills, also those of the profile full, only follow the upgrade.
   const profile = inputs.profile === 'full' ? 'standard' : inputs.profile
   const options = verifyOptions({ ...inputs, drills: [], profile }, kit)
@@ -157,7 +157,7 @@ async function assertHealthy(context: Context, inputs: Inputs, kit: Kit<ReportOu
 }
 
 /** Plans the upgrade. Changes nothing. @throws UserError if RKE2 can't go to that version */
-async function planUpgrade(context: Context, inputs: Options): Promise<Upgrade> {
+async function planUpgrade(context: Context, inputs: UpgradeOptions): Promise<Upgrade> {
   const { spec, log, changes } = context
   const running = await readRunning(context)
   const versions = running

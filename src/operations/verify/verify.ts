@@ -36,13 +36,13 @@ import { verifyRun } from '../../verify/verify-run.ts'
 import { endVerification } from '../frame/end-verification.ts'
 import { untilJobDeadline } from './job-deadline.ts'
 
-type Inputs = Parsed<VerifyInputs> & {
+type VerifyActionInputs = Parsed<VerifyInputs> & {
   'cluster-name'?: string | undefined
   'instance-ids': readonly string[]
   'instance-tags': readonly string[]
 }
 
-export async function runVerifyHa(parsed: Inputs, kit: Kit<ReportOutput>): Promise<void> {
+export async function runVerifyHa(parsed: VerifyActionInputs, kit: Kit<ReportOutput>): Promise<void> {
   const log = kit.log.scoped('verify-ha')
   const { spec, requested } = readRequest(parsed.given)
   const inputs = { ...parsed, expectsEncryption: requested.chosen['wireguard'] === true }
@@ -71,7 +71,7 @@ export async function runVerifyHa(parsed: Inputs, kit: Kit<ReportOutput>): Promi
 async function verifyOwn(
   opened: Context,
   given: Requested,
-  inputs: Inputs,
+  inputs: VerifyActionInputs,
   kit: Kit<ReportOutput>,
 ): Promise<void> {
   const { env } = kit
@@ -117,7 +117,11 @@ async function assertTimeLeft({ clock, nodes, spec }: Context, options: VerifyOp
 }
 
 /** Verifies the selected machines, which are only read unless something else is requested. */
-function verifySelection(context: Context, options: VerifyOptions, inputs: Inputs): Promise<Report> {
+function verifySelection(
+  context: Context,
+  options: VerifyOptions,
+  inputs: VerifyActionInputs,
+): Promise<Report> {
   const { 'cluster-name': name, 'instance-ids': ids, 'instance-tags': tags } = inputs
   const { conformance, connectivityTest, cisImage, profile } = options
   return verifyWith(

@@ -1,4 +1,4 @@
-import type { Fault, Settings } from '../../decisions/settings/settings.ts'
+import type { InputError, Settings } from '../../decisions/settings/settings.ts'
 import { readConfig, specOf } from '../../decisions/settings/spec.ts'
 import { compact } from '../../runtime/compact.ts'
 import { step } from '../../runtime/next-step.ts'
@@ -6,7 +6,7 @@ import { isText, textOrFile } from '../../runtime/read-text-file.ts'
 import { verifyFaults } from '../../verify/verify-inputs.ts'
 import type { CallInputs } from './call-inputs.ts'
 
-type Call = Partial<CallInputs>
+type WorkflowCall = Partial<CallInputs>
 
 /** The settings of the input `config`, each validated by itself. provision-nodes validates their combinations. */
 export function readCallConfig(input: string | undefined) {
@@ -28,7 +28,7 @@ interface Trigger {
 }
 
 /** What contradicts itself in a call of a reusable workflow, or would only be refused once the cluster exists. */
-export function callFaults(call: Call, { name: event, form }: Trigger): Fault[] {
+export function callFaults(call: WorkflowCall, { name: event, form }: Trigger): InputError[] {
   const { settings, faults } = readCallConfig(call.config)
   const isLocal = call.cloud === 'local'
   const servers = Number(call.servers) > 0 ? Number(call.servers) : (settings.servers ?? (isLocal && 1))
@@ -55,10 +55,10 @@ export function callFaults(call: Call, { name: event, form }: Trigger): Fault[] 
 
 /** The inputs override `ttl` and `teardown` in config, but these settings would override the inputs. */
 function liftedBounds(
-  { teardown, ttl }: Call,
+  { teardown, ttl }: WorkflowCall,
   settings: Partial<Settings>,
   { isUnreviewed, isUnseen }: { isUnreviewed: boolean; isUnseen: boolean },
-): Fault[] {
+): InputError[] {
   const isTemporary = teardown === 'always'
   const longest = isUnreviewed ? (ttl ?? (isTemporary ? specOf({}).ttl : undefined)) : undefined
   return compact([

@@ -14,7 +14,7 @@ import type { SecretVariable } from './secret-variables.ts'
 import { stopProcesses } from './stop-processes.ts'
 import { masksOf, secretsOf } from './variable-masks.ts'
 
-interface Inputs {
+interface RunCommandInputs {
   readonly run: string
   readonly 'run-env': readonly SecretVariable[]
   /** Milliseconds since the epoch. */
@@ -25,7 +25,7 @@ interface Inputs {
 const OF_ACTIONS = /^(INPUT_|ACTIONS_(RUNTIME|CACHE|RESULTS)_)/
 
 /** Runs the user's command. At the deadline, or after a cancellation, it stops all of its processes. @throws UserError unless it succeeds */
-export async function runUntil(inputs: Inputs, kit: Kit<'timed-out'>): Promise<void> {
+export async function runUntil(inputs: RunCommandInputs, kit: Kit<'timed-out'>): Promise<void> {
   const { run, 'run-env': variables } = inputs
   // GitHub masks only whole lines of a secret, with the names.
   for (const mask of masksOf(variables)) kit.log.secret(mask)
@@ -43,7 +43,7 @@ export async function runUntil(inputs: Inputs, kit: Kit<'timed-out'>): Promise<v
 
 async function runScript(
   script: string,
-  inputs: Inputs,
+  inputs: RunCommandInputs,
   { clock, env, output, signal }: Kit<'timed-out'>,
 ): Promise<void> {
   const child = spawn(findBash(env), ['-e', '-o', 'pipefail', script], {

@@ -15,7 +15,7 @@ import { awsCode } from '../../platform/aws/errors.ts'
 import { canFallBack, describeFailedCall, warnOfFallback } from '../../platform/aws/fallback.ts'
 import { findSetup } from '../../platform/aws/find-setup.ts'
 import { policyDocument, roleInProfile } from '../../platform/aws/roles.ts'
-import { simulateBoundary, simulatePrincipal, type Verdict } from '../../platform/aws/simulate.ts'
+import { type PolicyDecision, simulateBoundary, simulatePrincipal } from '../../platform/aws/simulate.ts'
 import { compact } from '../../runtime/compact.ts'
 import { messageOf, UserError } from '../../runtime/errors.ts'
 
@@ -129,8 +129,8 @@ const policyFiles = ({ storage, cloudProvider, kmsKey }: Context['spec']) =>
 /** A result for each task of a node. One of the two message channels of Systems Manager is enough. */
 async function evaluateNodeRights(
   { aws, spec }: Pick<Context, 'aws' | 'spec'>,
-  simulate: (request: SimulatedRequest) => Promise<Verdict>,
-): Promise<Verdict[]> {
+  simulate: (request: SimulatedRequest) => Promise<PolicyDecision>,
+): Promise<PolicyDecision[]> {
   const place = await clusterPlace({ aws, spec })
   const [registration, parameters, ...channels] = await Promise.all(
     [registrationRequest, parameterRequest(place), ...channelRequests].map(simulate),
@@ -147,7 +147,7 @@ async function evaluateNodeRights(
 }
 
 /** Logs what IAM could not decide. @returns the denied actions; empty if there are none */
-function deniedOf(log: Context['log'], input: string, verdicts: readonly Verdict[]): string {
+function deniedOf(log: Context['log'], input: string, verdicts: readonly PolicyDecision[]): string {
   for (const { action, keys } of verdicts.flatMap(({ unclear }) => unclear))
     log.info(
       `${input}: IAM’s simulator cannot tell whether nodes may call ${action}, because that depends on ${keys.join(', ')}`,
@@ -155,6 +155,6 @@ function deniedOf(log: Context['log'], input: string, verdicts: readonly Verdict
   return deniedActions(verdicts).join(', ')
 }
 
-export const deniedActions = (verdicts: readonly Verdict[]): string[] => [
+export const deniedActions = (verdicts: readonly PolicyDecision[]): string[] => [
   ...new Set(verdicts.flatMap(({ denied }) => denied.map(({ action }) => action))),
 ]

@@ -15,7 +15,7 @@ import { secondsToProbe } from '../nodes/probe-pace.ts'
 import { causeReporter, type ReportCauses } from '../nodes/report-causes.ts'
 import type { Cilium } from './open-cilium.ts'
 
-interface Options {
+interface RolloutOptions {
   /** Whether the operator gets another number of replicas. */
   readonly isScaled?: boolean
   /** Whether this run has replaced values that worked. Then the cluster needs no warm-up, and a failure is theirs. */
@@ -29,7 +29,7 @@ interface Options {
  */
 export async function awaitRollout(
   { context, server, servers, machines }: Cilium,
-  { isScaled, isChange }: Options = {},
+  { isScaled, isChange }: RolloutOptions = {},
 ): Promise<number> {
   const { spec, runner } = context
   const other = ciliumAtOtherSize(spec)

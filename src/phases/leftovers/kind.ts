@@ -3,7 +3,7 @@ import type { Tags } from '../../decisions/state/tags.ts'
 import type { AwsClients } from '../../platform/aws/clients.ts'
 import type { Leftover } from '../../platform/aws/leftover.ts'
 import { tagResources } from '../../platform/aws/leftovers.ts'
-import type { Source } from '../../platform/aws/survey.ts'
+import type { ResourceSource } from '../../platform/aws/survey.ts'
 import { batches } from '../../runtime/batches.ts'
 import type { RunEvent } from '../../runtime/events.ts'
 
@@ -16,7 +16,7 @@ export interface Removal {
 }
 
 /** A kind of AWS resource that a cluster has: how it is found, tagged and deleted. */
-export interface Kind extends Source {
+export interface Kind extends ResourceSource {
   /** The log message before the deletion; default `deleting <names>`. */
   describeDeletion?(resources: readonly Leftover[]): string
   /** The event that is logged with the deletion. */

@@ -1,5 +1,5 @@
 import { type Deletion, secondsLeft, type TeardownContext } from '../../context/teardown-context.ts'
-import type { Obstacle } from '../../decisions/failures/remaining-costs.ts'
+import type { DeletionObstacle } from '../../decisions/failures/remaining-costs.ts'
 import { isLockedByUs } from '../../decisions/state/nodes.ts'
 import { isRetryable } from '../../platform/aws/errors.ts'
 import { findOwnMachines } from '../../platform/aws/hybrid-nodes.ts'
@@ -63,7 +63,10 @@ export async function assertUnlocked(context: LockContext, scope: Scope): Promis
 }
 
 /** What would keep a deletion from beginning, as far as the role may read it. Changes nothing, and never throws. */
-export async function findObstacle(context: LockContext, scope?: Scope): Promise<Obstacle | undefined> {
+export async function findObstacle(
+  context: LockContext,
+  scope?: Scope,
+): Promise<DeletionObstacle | undefined> {
   const { aws, cluster } = context
   const [{ found }, own] = await Promise.all([
     findLocks(context, scope ?? (await tryFindScope(context))),

@@ -1,7 +1,11 @@
 import { ClusterKeptError } from '../../context/destroy.ts'
 import { ClusterBusyError } from '../../context/lease/acquire-lease.ts'
 import type { TeardownContext } from '../../context/teardown-context.ts'
-import { describeRemains, type Obstacle, type Remains } from '../../decisions/failures/remaining-costs.ts'
+import {
+  type DeletionObstacle,
+  describeRemains,
+  type Remains,
+} from '../../decisions/failures/remaining-costs.ts'
 import { viewOf } from '../../decisions/state/cluster-view.ts'
 import { tagKeys, timeOfTag } from '../../decisions/state/tags.ts'
 import { credentialFault } from '../../platform/aws/errors.ts'
@@ -87,7 +91,7 @@ const codesOf = (error: unknown): (string | undefined)[] =>
   failuresOf(error).flatMap((one) => (one instanceof UserError ? [one.code, ...codesOf(one.cause)] : []))
 
 /** The cause of the error, if it would stop a sweep too, whatever its role may do. */
-function obstacleIn(error: unknown): Obstacle | undefined {
+function obstacleIn(error: unknown): DeletionObstacle | undefined {
   const codes = codesOf(error)
   if (codes.includes('deletion-blocked') || codes.includes('machine-offline')) return { isProtection: false }
   return codes.includes('machine-protected') ? { isProtection: true } : undefined

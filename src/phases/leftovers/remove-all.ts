@@ -81,7 +81,7 @@ function credentialsExpired({ cluster }: Deletion, cause: unknown): UserError {
   })
 }
 
-interface Progress {
+interface RemovalProgress {
   readonly failures: unknown[]
   /** Machines that EC2 listed only during the deletion. */
   readonly lateMachines: Leftover[]
@@ -96,8 +96,8 @@ async function removeKind(
   kind: Kind,
   search: Search,
   isStuck: IsStuck,
-): Promise<Found & Progress> {
-  const progress: Progress = { failures: [], lateMachines: [], stuck: [] }
+): Promise<Found & RemovalProgress> {
+  const progress: RemovalProgress = { failures: [], lateMachines: [], stuck: [] }
   const { failures } = progress
   let resources: readonly Leftover[] = []
   try {
@@ -146,7 +146,7 @@ async function deleteWithRetries(
   context: Deletion,
   kind: Kind,
   resources: readonly Leftover[],
-  { failures, lateMachines, stuck, isStuck }: Progress & { isStuck: IsStuck },
+  { failures, lateMachines, stuck, isStuck }: RemovalProgress & { isStuck: IsStuck },
 ): Promise<void> {
   const { timeout } = context
   const hint = `Run ${step('teardown')} again, because AWS may need more time.`

@@ -119,7 +119,7 @@ export async function withExpiryExtended(context: Context, work: () => Promise<v
 const withAllHolds = async (context: Context<ClusterRef>, view: ClusterView) =>
   withHold(view, await tryFindHold({ ...context, cluster: view.name }))
 
-interface Move {
+interface ExpiryMove {
   readonly found: readonly Found[]
   /** Milliseconds since the epoch. */
   readonly from: number
@@ -136,7 +136,7 @@ interface Move {
  */
 export async function keepUntil(
   context: Context<ClusterRef>,
-  { found, reason, tags, staleTimer, ...move }: Move,
+  { found, reason, tags, staleTimer, ...move }: ExpiryMove,
 ): Promise<string[]> {
   const permit = permitExpiry(move, reason)
   const faults = new Set<string>()

@@ -10,14 +10,14 @@ import { ssmRunner } from '../../platform/nodes/ssm-runner.ts'
 import { anySignal } from '../../runtime/any-signal.ts'
 import { batches } from '../../runtime/batches.ts'
 
-type Reach = Pick<Context, 'aws' | 'clock' | 'log' | 'signal'>
+type TimerContext = Pick<Context, 'aws' | 'clock' | 'log' | 'signal'>
 
 // A machine that does not answer must not hold up a command that has all clusters of a region to look at.
 const ANSWER_MS = 15_000
 
 /** What those of the servers act on that answer within seconds. Never throws. */
 export function askApplied(
-  { aws, clock, signal }: Reach,
+  { aws, clock, signal }: TimerContext,
   servers: readonly ClusterNode[],
   options = { withVersions: false },
 ): Promise<(Applied & { versions: string[] })[]> {
@@ -26,7 +26,11 @@ export function askApplied(
 }
 
 /** For a command that reports the end in a cluster's tags, and moves no timer. */
-export function warnAboutTimers({ clock, log }: Reach, view: ClusterView, applied: readonly Applied[]): void {
+export function warnAboutTimers(
+  { clock, log }: TimerContext,
+  view: ClusterView,
+  applied: readonly Applied[],
+): void {
   const warning = describeStaleTimers(view, applied, clock.now())
   if (warning) log.warning(warning)
 }
@@ -35,7 +39,7 @@ export function warnAboutTimers({ clock, log }: Reach, view: ClusterView, applie
 export const CLUSTERS_AT_ONCE = 5
 
 /** Warns about each cluster whose timers differ from its tags. One server is asked: an edit of some tags shows in the tags themselves. Never throws. */
-export async function checkTimers(context: Reach, views: readonly ClusterView[]): Promise<void> {
+export async function checkTimers(context: TimerContext, views: readonly ClusterView[]): Promise<void> {
   if (!views.length) return
   const instances = await findInstances(context.aws.ec2, {}).catch(() => [])
   const check = async (view: ClusterView) => {

@@ -9,7 +9,7 @@ import { compact } from '../../runtime/compact.ts'
 import { groupBy } from '../../runtime/group-by.ts'
 import { listNodes, shorten } from '../../runtime/name-ranges.ts'
 import { inspectJoins, type Look, type Unjoined } from './inspect-joins.ts'
-import { type Diagnosis, diagnose, hideSecrets, joinFailure, withCrash } from './join-failure.ts'
+import { diagnose, hideSecrets, type JoinDiagnosis, joinFailure, withCrash } from './join-failure.ts'
 import { secondsToProbe } from './probe-pace.ts'
 
 /** How to wait for the nodes of one role. */
@@ -66,7 +66,7 @@ export async function awaitJoins(
     return { notYet: describeProgress(missing, nodes.length) }
   }
 
-  function failure(failed: readonly Diagnosis[], how: string): Error {
+  function failure(failed: readonly JoinDiagnosis[], how: string): Error {
     const isOut = (name: string) => missing.some(({ node }) => node.name === name)
     const othersRun = compact([
       look?.servers.some(({ works }) => works) && 'server',
@@ -89,7 +89,7 @@ export async function awaitJoins(
 
 const UNSEEN = { lacks: '', restarts: 0, wasMember: false, crash: '', crashes: [], tail: '' }
 
-interface Judged extends Diagnosis {
+interface Judged extends JoinDiagnosis {
   /** Whether waiting is pointless. */
   readonly isCertain: boolean
   /** Whether it soon may be, so that the next look is worth a hurry. */

@@ -1,7 +1,7 @@
 import type { Context } from '../../context/context.ts'
 import { findCause } from '../../decisions/failures/causes.ts'
 import { type Crash, concernsOfCrash } from '../../decisions/failures/crash-loop.ts'
-import type { Obstacle } from '../../decisions/failures/join-inspection.ts'
+import type { JoinObstacle } from '../../decisions/failures/join-inspection.ts'
 import {
   describeRuledOut,
   findObstacle,
@@ -21,8 +21,8 @@ import { step, thisStep } from '../../runtime/next-step.ts'
 import type { Look, Unjoined } from './inspect-joins.ts'
 
 /** A node that has not joined, with the reason. */
-export interface Diagnosis extends Unjoined {
-  readonly obstacle: Obstacle
+export interface JoinDiagnosis extends Unjoined {
+  readonly obstacle: JoinObstacle
   /** What was looked at, and is in order. */
   readonly ruledOut: string
   /** The part of the control plane that is certain to go on crashing. */
@@ -30,7 +30,7 @@ export interface Diagnosis extends Unjoined {
 }
 
 /** Finds the obstacle of a node in the last look, or else in the end of its journal. */
-export function diagnose({ spec }: Context, unjoined: Unjoined, look: Look | undefined): Diagnosis {
+export function diagnose({ spec }: Context, unjoined: Unjoined, look: Look | undefined): JoinDiagnosis {
   const { node } = unjoined
   const inspection = look?.inspections.get(node.name)
   if (!look || !inspection) return { ...unjoined, obstacle: guessObstacle(unjoined), ruledOut: '' }
@@ -46,7 +46,7 @@ export function diagnose({ spec }: Context, unjoined: Unjoined, look: Look | und
 }
 
 /** A crash that nothing else explains. */
-export function withCrash(diagnosis: Diagnosis, crashed: Crash): Diagnosis {
+export function withCrash(diagnosis: JoinDiagnosis, crashed: Crash): JoinDiagnosis {
   if (diagnosis.obstacle.isOfMachine) return diagnosis
   const known = findCause(crashed.reason)
   const cause = known?.cause ?? `${crashed.name} keeps crashing`
@@ -67,14 +67,14 @@ const MAX_ERRORS = 3
  */
 export function joinFailure(
   context: Context,
-  failed: readonly Diagnosis[],
+  failed: readonly JoinDiagnosis[],
   {
     what,
     othersRun,
     unasked,
   }: { what: string; othersRun: readonly string[]; unasked: readonly ClusterNode[] },
 ): Error {
-  const keyOf = ({ obstacle: { cause, change, evidence }, lacks }: Diagnosis) =>
+  const keyOf = ({ obstacle: { cause, change, evidence }, lacks }: JoinDiagnosis) =>
     change ? cause : [cause, lacks, evidence[0]?.replaceAll(/\w*\d\w*/g, '0')].join()
   const groups = [...groupBy(failed, keyOf).values()]
   const errors = groups.slice(0, MAX_ERRORS).map((group) => {
@@ -103,7 +103,7 @@ export function joinFailure(
 export const hideSecrets = (text: string) => redactSecrets(text).replaceAll(/\/\/[^\s/]*@/g, '//***@')
 
 function toError(
-  { obstacle, lacks, ruledOut, crashed }: Diagnosis,
+  { obstacle, lacks, ruledOut, crashed }: JoinDiagnosis,
   { names, what, concerns }: { names: string; what: string; concerns: readonly Concern[] | undefined },
 ): UserError {
   const { cause, change } = obstacle
@@ -126,7 +126,7 @@ function toError(
 /** A setting with which other nodes run is only a suspect if the evidence names it. */
 function concernsOf(
   { changes }: Context,
-  { node, obstacle, crashed }: Diagnosis,
+  { node, obstacle, crashed }: JoinDiagnosis,
   othersRun: readonly string[],
 ): Concern[] | undefined {
   if (obstacle.isOfMachine) return undefined

@@ -1,4 +1,4 @@
-import { describeTrouble, type Trouble } from '../../decisions/failures/components.ts'
+import { type ComponentProblem, describeTrouble } from '../../decisions/failures/components.ts'
 import { mayPass } from '../../decisions/failures/crash-loop.ts'
 import { redactSecrets } from '../../platform/nodes/redact-secrets.ts'
 import type { Log } from '../../runtime/log.ts'
@@ -9,16 +9,16 @@ const REPEATS_SECONDS = 10
 const WARM_UP_SECONDS = 90
 
 // A kubelet that has just started says of a pod's ConfigMaps that they are not registered.
-const isWarmUp = ({ state, why }: Trouble) =>
+const isWarmUp = ({ state, why }: ComponentProblem) =>
   state === 'unready' ||
   ((state === 'crashing' || state === 'blocked') && (mayPass(why) || why.endsWith(' not registered')))
 
-const lasts = (one: Trouble) =>
+const lasts = (one: ComponentProblem) =>
   one.state !== 'starting' && one.age >= (isWarmUp(one) ? WARM_UP_SECONDS : REPEATS_SECONDS)
 
-export const describeCause = (one: Trouble): string => redactSecrets(describeTrouble(one))
+export const describeCause = (one: ComponentProblem): string => redactSecrets(describeTrouble(one))
 
-export type ReportCauses = (troubles: readonly Trouble[]) => void
+export type ReportCauses = (troubles: readonly ComponentProblem[]) => void
 
 /** Logs each cause of a wait once, as soon as it has outlasted a normal start. */
 export function causeReporter(log: Log): ReportCauses {

@@ -1,6 +1,12 @@
 import type { Context } from '../../context/context.ts'
 import { hasCredentialProvider } from '../../decisions/settings/credential-provider.ts'
-import { type Budget, budgetOf, describeExcess, excessOf, type Usage } from '../../decisions/setup/budget.ts'
+import {
+  budgetOf,
+  type CostBudget,
+  describeExcess,
+  excessOf,
+  type Usage,
+} from '../../decisions/setup/budget.ts'
 import { PULL_REQUEST_PREFIX } from '../../decisions/setup/repository.ts'
 import { endOfLimit } from '../../decisions/state/age-limit.ts'
 import { timeFrom } from '../../decisions/state/expiry.ts'
@@ -57,7 +63,7 @@ function warnAboutName({ spec, log }: Context): void {
 
 async function warnAboutAge(
   { aws, spec, clock, log, changes }: Context,
-  budget: Budget,
+  budget: CostBudget,
   nodes: ClusterNodes,
 ) {
   const now = timeFrom(clock.now(), 0)

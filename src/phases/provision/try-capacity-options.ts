@@ -24,7 +24,7 @@ type Launcher = (planned: PlannedLaunch, option: CapacityOption) => Promise<numb
 /** A launch, with the prefix of its nodes' names. */
 type NamedLaunch = PlannedLaunch & { readonly prefix: string }
 
-interface Refusal {
+interface CapacityRefusal {
   readonly option: CapacityOption
   readonly code: string
 }
@@ -39,7 +39,7 @@ export async function tryCapacityOptions(
   { pool, load, planned }: { pool: ChosenPool; load: Load; planned: NamedLaunch },
   launch: Launcher,
 ): Promise<void> {
-  const refusals: Refusal[] = []
+  const refusals: CapacityRefusal[] = []
   let missing = planned
   let option: CapacityOption | undefined = planned.first
   while (option) {
@@ -85,7 +85,7 @@ function nextOption(
     refusals,
     refusal,
     missing: { count, copied },
-  }: { refusals: readonly Refusal[]; refusal: Refusal; missing: PlannedLaunch },
+  }: { refusals: readonly CapacityRefusal[]; refusal: CapacityRefusal; missing: PlannedLaunch },
 ): CapacityOption | undefined {
   addLoad(load, refusal.option.zone, -count)
   const next = rankOptions(capacity, load)
@@ -95,7 +95,7 @@ function nextOption(
   return next
 }
 
-const describeRefusal = ({ option, code }: Refusal) => `${describeOption(option)} (${code})`
+const describeRefusal = ({ option, code }: CapacityRefusal) => `${describeOption(option)} (${code})`
 
 function reportLaunch(context: Context, planned: NamedLaunch, option: CapacityOption): void {
   const market = option.capacityType === 'spot' ? 'spot ' : ''
@@ -113,7 +113,7 @@ const rangeOf = (nodes: readonly { name: string }[]) =>
 const nodesOf = ({ prefix, role, firstIndex, count }: NamedLaunch) =>
   Array.from({ length: count }, (_, at) => ({ name: names.node(prefix, role, firstIndex + at) }))
 
-const noCapacity = (machines: string, refusals: readonly Refusal[], { input, copied }: ChosenPool) =>
+const noCapacity = (machines: string, refusals: readonly CapacityRefusal[], { input, copied }: ChosenPool) =>
   new UserError(`no zone has capacity for ${machines}: ${refusals.map(describeRefusal).join('; ')}`, {
     code: 'no-capacity',
     hint: `Add instance types to ${input}${copied ? ', because a copy must stay in its zones' : ', add zones to subnet-ids'}, or try again later.`,

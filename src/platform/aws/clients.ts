@@ -170,7 +170,7 @@ function dontRetryQuotaErrors({ middlewareStack }: Pick<IAMClient, 'middlewareSt
 }
 
 type Properties = Parameters<ReturnType<typeof defaultProvider>>[0]
-type Found = Credentials & { expiration?: Date }
+type FoundCredentials = Credentials & { expiration?: Date }
 
 /** The credentials of `currentAccount`, or those that the SDK finds. The SDK's own clients for SSO would ignore the proxy and AWS_CA_BUNDLE. */
 function credentialProvider(handler: RequestHandler) {
@@ -190,7 +190,8 @@ function credentialProvider(handler: RequestHandler) {
   const explain = (error: unknown) => Promise.reject(tlsError ?? explainMfa(error))
 
   return async (properties?: Properties) => {
-    const found = (currentAccount().credentials ?? (await find(properties).catch(explain))) as Found
+    const found = (currentAccount().credentials ??
+      (await find(properties).catch(explain))) as FoundCredentials
     // A client asks again for each call if its credentials are about to expire. So it gets renewed ones.
     const expiration = found.expiration ?? (found.sessionToken ? new Date(Date.now() + 60_000) : undefined)
     return { ...found, ...(expiration && { expiration }) }

@@ -1,5 +1,5 @@
 import { clusterName } from '../../decisions/settings/cluster-name.ts'
-import type { Origin } from '../../decisions/state/age-limit.ts'
+import type { ClusterOrigin } from '../../decisions/state/age-limit.ts'
 import { roleNames } from '../../decisions/state/names.ts'
 import { findTaggedBalancers } from '../balancer/tagged-balancers.ts'
 import type { AwsClients } from './clients.ts'
@@ -8,7 +8,10 @@ import { findVolumes } from './leftovers.ts'
 import { findRole } from './roles.ts'
 
 /** When a cluster was created, and with which roles. */
-export async function findOrigin({ ec2, elb, iam, region }: AwsClients, cluster: string): Promise<Origin> {
+export async function findOrigin(
+  { ec2, elb, iam, region }: AwsClients,
+  cluster: string,
+): Promise<ClusterOrigin> {
   const [instances, volumes, balancers, roles] = await Promise.all([
     findInstances(ec2, { cluster }),
     findVolumes(ec2, { cluster }),

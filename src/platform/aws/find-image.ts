@@ -20,7 +20,7 @@ export interface Image extends ImageDisks {
   readonly baked?: { readonly from: string; readonly at: string }
 }
 
-interface Options {
+interface FindImageOptions {
   readonly image: string
   readonly architecture: Architecture
   readonly rootGib: number
@@ -37,7 +37,7 @@ interface ImageDescription extends Image {
  * Finds the image for an architecture. A public parameter changes with each release, so it is resolved once for all nodes.
  * @throws UserError if the image does not exist in this region, has another architecture, or needs a larger root volume
  */
-export async function findImage(aws: AwsClients, options: Options): Promise<Image> {
+export async function findImage(aws: AwsClients, options: FindImageOptions): Promise<Image> {
   const { image, architecture } = options
   const parameter = imageParameter(image, architecture)
   const id = parameter ? await parameterValue(aws, parameter) : image
@@ -69,7 +69,10 @@ function missingAgentFault({ id, name, isPublic }: ImageDescription): UserError 
   })
 }
 
-function architectureFault(found: ImageDescription, { image, architecture }: Options): UserError | undefined {
+function architectureFault(
+  found: ImageDescription,
+  { image, architecture }: FindImageOptions,
+): UserError | undefined {
   if (found.architecture === architecture) return undefined
   const message = `image: ${image} is ${found.architecture}, but the instance types are ${architecture}`
   return new UserError(message, {
@@ -79,7 +82,7 @@ function architectureFault(found: ImageDescription, { image, architecture }: Opt
 }
 
 /** EC2 would fail with InvalidBlockDeviceMapping, after everything except the machines was created. */
-function rootSizeFault(found: ImageDescription, { rootGib }: Options): UserError | undefined {
+function rootSizeFault(found: ImageDescription, { rootGib }: FindImageOptions): UserError | undefined {
   const least = minRootGib(found)
   if (least <= rootGib) return undefined
   const named = found.name ? `${found.id} (${found.name})` : found.id

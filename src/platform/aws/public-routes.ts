@@ -13,7 +13,7 @@ import { ignoreErrors } from './errors.ts'
 import { sortIds } from './sort-ids.ts'
 import { ofCluster, tagSpecifications } from './tag-list.ts'
 
-interface Options {
+interface RouteOptions {
   readonly cluster: string
   readonly vpcId: string
   readonly name: string
@@ -23,7 +23,7 @@ interface Options {
 /** Finds the cluster's internet gateway: the one attached to its VPC, or else the first unattached one. */
 export async function findGateway(
   ec2: EC2Client,
-  { cluster, vpcId }: Options,
+  { cluster, vpcId }: RouteOptions,
 ): Promise<{ id: string; isAttached: boolean } | undefined> {
   const { InternetGateways = [] } = await ec2.send(
     new DescribeInternetGatewaysCommand({ Filters: [ofCluster(cluster)] }),
@@ -38,13 +38,13 @@ export async function findGateway(
 }
 
 /** The call has no ClientToken, so repeating it creates another gateway. */
-export async function createGateway(ec2: EC2Client, { name, tags }: Options): Promise<void> {
+export async function createGateway(ec2: EC2Client, { name, tags }: RouteOptions): Promise<void> {
   const TagSpecifications = tagSpecifications('internet-gateway', name, tags)
   await ec2.send(new CreateInternetGatewayCommand({ TagSpecifications }))
 }
 
 /** Attaches the gateway to the VPC. Succeeds if it is already attached. */
-export async function attachGateway(ec2: EC2Client, id: string, { vpcId }: Options): Promise<void> {
+export async function attachGateway(ec2: EC2Client, id: string, { vpcId }: RouteOptions): Promise<void> {
   await ignoreErrors(
     ['Resource.AlreadyAssociated'],
     ec2.send(new AttachInternetGatewayCommand({ InternetGatewayId: id, VpcId: vpcId })),
@@ -64,7 +64,7 @@ interface PublicTable {
 /** Finds the cluster's route table: one with associated subnets, or else the first. */
 export async function findRouteTable(
   ec2: EC2Client,
-  { cluster, vpcId }: Options,
+  { cluster, vpcId }: RouteOptions,
 ): Promise<PublicTable | undefined> {
   const Filters = [ofCluster(cluster), { Name: 'vpc-id', Values: [vpcId] }]
   const { RouteTables: tables = [] } = await ec2.send(new DescribeRouteTablesCommand({ Filters }))
@@ -82,7 +82,7 @@ export async function findRouteTable(
   }
 }
 
-export async function createRouteTable(ec2: EC2Client, { vpcId, name, tags }: Options): Promise<void> {
+export async function createRouteTable(ec2: EC2Client, { vpcId, name, tags }: RouteOptions): Promise<void> {
   const TagSpecifications = tagSpecifications('route-table', name, tags)
   await ec2.send(new CreateRouteTableCommand({ VpcId: vpcId, TagSpecifications }))
 }

@@ -1,9 +1,9 @@
 import { type Clock, systemClock } from '../../runtime/clock.ts'
 import { awsCode, hasStaleTags } from './errors.ts'
 
-type Call = (call: { input: unknown }) => Promise<{ output: unknown }>
+type SdkHandler = (call: { input: unknown }) => Promise<{ output: unknown }>
 /** A middleware of the SDK that wraps each call, in the step that sees the original input. */
-export type Middleware = (next: Call, context: { commandName?: string }) => Call
+export type Middleware = (next: SdkHandler, context: { commandName?: string }) => SdkHandler
 
 /** The field of the response with the id of the created resource, by operation. */
 const ID_FIELDS: Readonly<Record<string, string>> = {

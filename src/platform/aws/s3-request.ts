@@ -26,7 +26,7 @@ export interface S3Request {
 }
 
 /** A run's connection to S3, and what it has learned about buckets. */
-interface Connection {
+interface S3Connection {
   readonly handler: AwsClients['ssm']['config']['requestHandler']
   /** The region of each bucket. */
   readonly regions: Map<string, string>
@@ -34,9 +34,9 @@ interface Connection {
   readonly newUntil: Map<string, number>
 }
 
-const connections = new WeakMap<AwsClients, Connection>()
+const connections = new WeakMap<AwsClients, S3Connection>()
 
-function connectionOf(aws: AwsClients): Connection {
+function connectionOf(aws: AwsClients): S3Connection {
   const connection = connections.get(aws) ?? {
     handler: awsClients(aws.region).ssm.config.requestHandler,
     regions: new Map(),

@@ -13,7 +13,7 @@ const PART_BYTES = 8 << 20
 const MAX_PARTS = 10_000
 const CONCURRENCY = 4
 
-interface Upload {
+interface S3Upload {
   readonly location: S3Location
   readonly uploadId: string
 }
@@ -66,7 +66,7 @@ async function fetchEncryptionHeaders(context: S3Context, location: S3Location) 
 
 async function uploadParts(
   context: S3Context,
-  { location, uploadId }: Upload,
+  { location, uploadId }: S3Upload,
   source: AsyncIterable<Uint8Array>,
   onProgress: ((bytes: number) => void) | undefined,
 ) {
@@ -114,7 +114,7 @@ async function* splitIntoParts(source: AsyncIterable<Uint8Array>, allocate: () =
   if (body || number === 1) yield { number, body: body?.subarray(0, filled) ?? Buffer.alloc(0) }
 }
 
-async function completeUpload(context: S3Context, upload: Upload, etags: readonly string[], bytes: number) {
+async function completeUpload(context: S3Context, upload: S3Upload, etags: readonly string[], bytes: number) {
   const { location, uploadId } = upload
   const parts = etags.map((ETag, at) => `<Part>${toXml({ PartNumber: at + 1, ETag })}</Part>`)
   const body = `<CompleteMultipartUpload>${parts.join('')}</CompleteMultipartUpload>`
@@ -131,7 +131,7 @@ async function completeUpload(context: S3Context, upload: Upload, etags: readonl
   }
 }
 
-async function abortUpload(context: S3Context, { location, uploadId }: Upload): Promise<void> {
+async function abortUpload(context: S3Context, { location, uploadId }: S3Upload): Promise<void> {
   const call = callS3(context, location, { method: 'DELETE', query: { uploadId } }, text)
   await ignoreErrors(['NoSuchUpload', 'NoSuchBucket'], call)
 }

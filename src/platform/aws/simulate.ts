@@ -32,7 +32,7 @@ interface Unclear {
   readonly keys: readonly string[]
 }
 
-export interface Verdict {
+export interface PolicyDecision {
   readonly denied: readonly Denied[]
   readonly unclear: readonly Unclear[]
 }
@@ -42,7 +42,7 @@ export async function simulatePrincipal(
   iam: IAMClient,
   source: string,
   request: SimulatedRequest,
-): Promise<Verdict> {
+): Promise<PolicyDecision> {
   const input = { PolicySourceArn: source, ...(await toSimulationInput(iam, request, source)) }
   const pages = paginateSimulatePrincipalPolicy({ client: iam }, input)
   return evaluateResults(await allPages(pages, 'EvaluationResults'))
@@ -53,7 +53,7 @@ export async function simulateBoundary(
   iam: IAMClient,
   { policy, boundary }: { policy: string; boundary: string },
   request: SimulatedRequest,
-): Promise<Verdict> {
+): Promise<PolicyDecision> {
   const input = {
     PolicyInputList: [policy],
     PermissionsBoundaryPolicyInputList: [boundary],
@@ -96,7 +96,7 @@ const OF_TAGGING = ['aws:tagkeys', `aws:requesttag/${tagKeys.cluster}`]
  * denied" with these keys, which only means that the result is unknown. So does an explicit denial with global keys: companies deny requests
  * from other networks, and `NotIpAddress: { aws:SourceIp: … }` holds for a request without an address.
  */
-export function evaluateResults(results: readonly EvaluationResult[]): Verdict {
+export function evaluateResults(results: readonly EvaluationResult[]): PolicyDecision {
   const refused = results.flatMap(decisionsOf).filter(({ decision }) => decision !== 'allowed')
   const isUnclear = ({ decision, keys }: Decision) =>
     keys

@@ -15,7 +15,7 @@ import { describeRoleAndProfile, findClusterRoles } from './roles.ts'
 import { findSecurityGroups } from './security-groups.ts'
 
 /** A kind of AWS resource whose tags say something about its cluster. */
-export interface Source {
+export interface ResourceSource {
   /** Plural, as the log says it: `load balancers`. */
   readonly name: string
   /** Finds resources by tags. */
@@ -27,7 +27,7 @@ const states = ['pending', 'running', 'stopping', 'stopped', 'shutting-down'] as
 const inEc2 = (
   name: string,
   find: (ec2: AwsClients['ec2'], search: Search) => Promise<readonly Leftover[]>,
-): Source => ({ name, find: ({ ec2 }, search) => find(ec2, search) })
+): ResourceSource => ({ name, find: ({ ec2 }, search) => find(ec2, search) })
 
 export const sources = {
   machines: inEc2('instances', async (ec2, { cluster }) =>
@@ -47,7 +47,7 @@ export const sources = {
   roles: { name: 'IAM roles and profiles', find: findRoles },
   activations: { name: 'activations', find: ({ ssm }, search) => findActivations(ssm, search) },
   hybridNodes: { name: 'hybrid nodes', find: ({ ssm }, search) => findHybridNodes(ssm, search) },
-} satisfies Record<string, Source>
+} satisfies Record<string, ResourceSource>
 
 /**
  * Reads all resources of a cluster. Never throws: every resource has the expiry, so one service that answers may be enough.
@@ -58,7 +58,7 @@ export async function surveyCluster(
   cluster: string,
 ): Promise<{ view: ClusterView; failures: unknown[] }> {
   const settled = await Promise.allSettled(
-    Object.values<Source>(sources).map(async (kind) => ({
+    Object.values<ResourceSource>(sources).map(async (kind) => ({
       kind,
       resources: await kind.find(aws, { cluster }),
     })),

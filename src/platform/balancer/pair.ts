@@ -20,7 +20,7 @@ interface Side {
   readonly online: boolean
 }
 
-interface Pair {
+interface BalancerPair {
   /** The floating address. */
   readonly address: string
   readonly idleTimeout: number
@@ -58,7 +58,7 @@ export async function findPair(aws: AwsClients, cluster: string): Promise<Balanc
 
 async function checkSides(
   runner: BalancerReach['runner'],
-  { address, sides }: Pair,
+  { address, sides }: BalancerPair,
 ): Promise<BalancerSide[]> {
   const online = sides.filter((side) => side.online)
   const outcomes = online.length ? await runner.run(checkSide(address), online) : []
@@ -75,7 +75,11 @@ const ANSWER_SECONDS = 60
  * Configures both sides to pass connections to these servers. Existing connections stay open. Only fails if neither side works.
  * @throws UserError if neither side works, or the floating address doesn't answer
  */
-async function passTo(reach: BalancerReach, pair: Pair, servers: readonly ClusterNode[]): Promise<void> {
+async function passTo(
+  reach: BalancerReach,
+  pair: BalancerPair,
+  servers: readonly ClusterNode[],
+): Promise<void> {
   const { runner, log } = reach
   const [first] = servers
   if (!first) return
@@ -128,7 +132,11 @@ async function ensureIdentity(
   return parameter
 }
 
-async function awaitAnswer({ runner }: BalancerReach, pair: Pair, server: ClusterNode): Promise<void> {
+async function awaitAnswer(
+  { runner }: BalancerReach,
+  pair: BalancerPair,
+  server: ClusterNode,
+): Promise<void> {
   const [answer] = answersOf(await runner.run(awaitBalancer(pair.address, ANSWER_SECONDS), [server]))
   if (!answer?.error) return
   const sides = pair.sides.map(({ name }) => name).join(' and ')

@@ -58,7 +58,7 @@ export const RECORDING = 'RKE2_ACTION_RECORDING'
 
 /** What a step needs of a cluster until its job ends, the least first. With `deletes`, its post step may delete the cluster. */
 export const USES = ['shares', 'holds', 'deletes'] as const
-export type Use = (typeof USES)[number]
+export type ClusterUse = (typeof USES)[number]
 
 const jobCloud = z.object({ process: backgroundProcess, account })
 /** The local cloud that a step with `cloud: local` has started. */

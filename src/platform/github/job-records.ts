@@ -2,6 +2,7 @@ import { randomUUID } from 'node:crypto'
 import type { Kit } from '../../runtime/define-action.ts'
 import { parseJson } from '../../runtime/parse-json.ts'
 import {
+  type ClusterUse,
   type JobCluster,
   jobFiles,
   RECORDING,
@@ -9,7 +10,6 @@ import {
   recordingSchema,
   states,
   USES,
-  type Use,
 } from './job-files.ts'
 import type { Env } from './job-store.ts'
 
@@ -36,14 +36,14 @@ export function updateJobCluster(env: Env, name: string, fields: Partial<Omit<Jo
 export const readJobId = (env: Env): string | undefined => jobFiles.leases.tryRead(env)?.id
 
 /** The most that an earlier step of this job needs of the cluster; undefined if none has asked for it. */
-export const readUse = (env: Env, cluster: string): Use | undefined =>
+export const readUse = (env: Env, cluster: string): ClusterUse | undefined =>
   jobFiles.leases.tryRead(env)?.uses[cluster]
 
 /**
  * Gives the job an id, unless it has one, and tells later steps of a use. Does nothing outside of a job. Never throws.
  * @param use undefined for a command, which needs nothing once it has ended
  */
-export function noteUse(env: Env, cluster: string, use: Use | undefined): void {
+export function noteUse(env: Env, cluster: string, use: ClusterUse | undefined): void {
   const { id = randomUUID(), uses = {} } = jobFiles.leases.tryRead(env) ?? {}
   const most = USES.findLast((one) => one === use || one === uses[cluster])
   // A container may have the job's variables, but not its directory. Without an id, its lease is that of the whole run.

@@ -1,4 +1,4 @@
-import type { Fault } from '../../decisions/settings/settings.ts'
+import type { InputError } from '../../decisions/settings/settings.ts'
 import { list } from '../../decisions/values/values.ts'
 import { compact } from '../../runtime/compact.ts'
 
@@ -25,7 +25,7 @@ export const selectionInputs = {
     .describe('Select any RKE2 cluster by tags, key=value, that all its machines have and no others do.'),
 }
 
-interface Given {
+interface SelectionSettings {
   readonly 'cluster-name'?: unknown
   readonly 'instance-ids'?: readonly string[]
   readonly 'instance-tags'?: readonly string[]
@@ -33,7 +33,7 @@ interface Given {
 }
 
 /** Validates the combination of the inputs that select a cluster. @param invalid names of inputs that already have an error */
-export function selectionFaults(given: Given, invalid: ReadonlySet<string>): Fault[] {
+export function selectionFaults(given: SelectionSettings, invalid: ReadonlySet<string>): InputError[] {
   const { 'instance-ids': ids, 'instance-tags': tags, 'node-groups': groups } = given
   // Not every action has these inputs.
   if (!ids || !tags) return []

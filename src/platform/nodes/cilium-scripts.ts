@@ -11,13 +11,16 @@ import rollout from './scripts/cilium/cilium-rollout.py'
 import valuesBody from './scripts/cilium/cilium-values.sh'
 import replaceAgentsBody from './scripts/cilium/replace-agents.sh'
 
-interface Policies {
+interface CiliumPolicies {
   /** As `chartsWithPolicy` names them. */
   readonly objects: readonly string[]
   readonly policy: FailurePolicy
 }
 
-const policySettings = ({ objects, policy }: Policies) => ({ OBJECTS: objects.join(' '), POLICY: policy })
+const policySettings = ({ objects, policy }: CiliumPolicies) => ({
+  OBJECTS: objects.join(' '),
+  POLICY: policy,
+})
 
 const packedText = z.base64().transform((text) => unpack(Buffer.from(text, 'base64'), 2).toString())
 
@@ -32,7 +35,7 @@ export type AppliedValues = z.output<typeof appliedValues>
 
 /** Applies Cilium's HelmChartConfig to a running cluster, and does what `chartPolicy` does. Runs on one server. */
 export const ciliumConfig = (
-  options: Policies & {
+  options: CiliumPolicies & {
     manifest: string
     valuesHash: string
     otherSize?: { replicas: number; hash: string } | undefined
@@ -52,7 +55,7 @@ export const ciliumConfig = (
   })
 
 /** Sets what happens after a chart has failed, and lets a chart that `abort` has stopped be tried again. Runs on one server. */
-export const chartPolicy = (options: Policies) =>
+export const chartPolicy = (options: CiliumPolicies) =>
   defineScript({
     name: 'chart-policy',
     body: "source lib/chart-policy.sh\nset_policies\nanswer '{}'",

@@ -21,7 +21,7 @@ export interface CollectedFiles {
   readonly fault: string | undefined
 }
 
-interface Options {
+interface CollectOptions {
   readonly runner: NodeRunner
   readonly clock: Clock
   readonly signal: AbortSignal
@@ -32,13 +32,13 @@ const COPY_SECONDS = 300
 
 /** Collects up to 500 kB of packed logs from each node. A node that fails is a result, never an exception. */
 export const collectNodeFiles = (
-  options: Options,
+  options: CollectOptions,
   nodes: readonly NodeAddress[],
 ): Promise<CollectedFiles[]> => collectFiles(options, 'pack-node', packNode, nodes)
 
 /** Collects the state of the cluster from the first of `servers` whose API server answers. @returns undefined if there is none */
 export async function collectClusterFiles(
-  options: Options,
+  options: CollectOptions,
   servers: readonly NodeAddress[],
 ): Promise<CollectedFiles | undefined> {
   for (const server of servers) {
@@ -50,7 +50,7 @@ export async function collectClusterFiles(
 }
 
 async function collectFiles(
-  { runner, clock, signal }: Options,
+  { runner, clock, signal }: CollectOptions,
   name: string,
   program: string,
   nodes: readonly NodeAddress[],

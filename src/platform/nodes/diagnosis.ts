@@ -7,7 +7,7 @@ import { step } from '../../runtime/next-step.ts'
 import type { NodeLog } from './collect-logs.ts'
 
 /** State and logs of one machine. `log` and `pods` are empty if the machine could not be reached. */
-export interface Diagnosis extends Omit<NodeLog, 'node'> {
+export interface NodeDiagnosis extends Omit<NodeLog, 'node'> {
   machine: ClusterNode
   /** The machine's console output, if it could not be reached. */
   console: string
@@ -20,7 +20,7 @@ export function diagnoses(
   machines: readonly ClusterNode[],
   logs: readonly NodeLog[],
   consoles: ReadonlyMap<string, string> = new Map(),
-): Diagnosis[] {
+): NodeDiagnosis[] {
   const logOf = new Map(logs.map((log) => [log.node.instanceId, log]))
   return machines.map((machine) => {
     const silent = { log: '', pods: '', fault: `the machine is ${machine.state}` }
@@ -30,27 +30,27 @@ export function diagnoses(
 }
 
 /** Logs of pods are not searched: at a normal start they have messages that are a cause elsewhere. */
-const causeOf = ({ log, console }: Diagnosis): Cause | undefined => findCause(log) ?? findCause(console)
+const causeOf = ({ log, console }: NodeDiagnosis): Cause | undefined => findCause(log) ?? findCause(console)
 
-const isStopped = ({ log }: Diagnosis) => /^ActiveState=(?!active$)/m.test(log)
+const isStopped = ({ log }: NodeDiagnosis) => /^ActiveState=(?!active$)/m.test(log)
 
 const MOST_WHOLE = 12
 
 /** The machines whose whole logs are worth collecting: at most 12 of those that answered, servers first, then machines with problems. */
-export const chooseForWholeLogs = (found: readonly Diagnosis[]): ClusterNode[] =>
+export const chooseForWholeLogs = (found: readonly NodeDiagnosis[]): ClusterNode[] =>
   found
     .filter(({ fault }) => !fault)
     .toSorted((one, other) => rankOf(one) - rankOf(other))
     .slice(0, MOST_WHOLE)
     .map(({ machine }) => machine)
 
-function rankOf(one: Diagnosis): number {
+function rankOf(one: NodeDiagnosis): number {
   if (one.machine.role === 'server') return 0
   return causeOf(one) || isStopped(one) ? 1 : 2
 }
 
 /** Machines that answer, but that the API does not know: somebody deleted their Node, or they have never joined. */
-function withoutNode(found: readonly Diagnosis[]): Diagnosis[] {
+function withoutNode(found: readonly NodeDiagnosis[]): NodeDiagnosis[] {
   const registered = found.flatMap(({ log }) =>
     [...(/^== nodes\nNAME .*\n((?:\S.*\n)+)/m.exec(log)?.[1] ?? '').matchAll(/^\S+/gm)].map(String),
   )
@@ -63,7 +63,7 @@ const MOST_LINES = 10
 const MOST_NAMES = 4
 
 /** What to read first, in at most ten lines: each known cause with its nodes and what to do, then machines that did not answer. */
-export function diagnosisLines(cluster: string, found: readonly Diagnosis[]): string[] {
+export function diagnosisLines(cluster: string, found: readonly NodeDiagnosis[]): string[] {
   if (!found.length) return [`${cluster} has no machines.`]
   const silent = found.filter(({ fault }) => fault)
   const lines = [
@@ -87,7 +87,10 @@ export function diagnosisLines(cluster: string, found: readonly Diagnosis[]): st
 }
 
 /** `c-server-1, c-server-2: the disk is full`, the text with the most machines first. */
-function groupNames(found: readonly Diagnosis[], textOf: (one: Diagnosis) => string | undefined): string[] {
+function groupNames(
+  found: readonly NodeDiagnosis[],
+  textOf: (one: NodeDiagnosis) => string | undefined,
+): string[] {
   const groups = new Map<string, string[]>()
   for (const one of found) {
     const text = textOf(one)
@@ -98,7 +101,7 @@ function groupNames(found: readonly Diagnosis[], textOf: (one: Diagnosis) => str
     .map(([text, names]) => `${listNames(names, MOST_NAMES)}: ${text}`)
 }
 
-function nextStep(found: readonly Diagnosis[]): string {
+function nextStep(found: readonly NodeDiagnosis[]): string {
   const stopped = found.find(isStopped)
   if (stopped)
     return `RKE2 is not running on ${stopped.machine.name}. Start with the journal in its node.log.`
@@ -112,7 +115,7 @@ function nextStep(found: readonly Diagnosis[]): string {
 }
 
 /** The diagnosis as Markdown for the job summary, with a table of all machines. */
-export function diagnosisTable(cluster: string, found: readonly Diagnosis[]): string {
+export function diagnosisTable(cluster: string, found: readonly NodeDiagnosis[]): string {
   const title = `### Diagnosis of ${cluster}\n\n`
   if (found.length === 0) return `${title}The cluster has no machines.\n`
   const rows = found.map((one) => {

@@ -1,6 +1,11 @@
 import { stripVTControlCharacters } from 'node:util'
 import { type Cause, findCause } from '../../decisions/failures/causes.ts'
-import { concernsOf, describeTrouble, remedyOf, type Trouble } from '../../decisions/failures/components.ts'
+import {
+  type ComponentProblem,
+  concernsOf,
+  describeTrouble,
+  remedyOf,
+} from '../../decisions/failures/components.ts'
 import {
   type Crash,
   concernsOfCrash,
@@ -60,7 +65,7 @@ export function crashFailure(crash: Crash, node?: string): UserError {
 }
 
 /** The error for a part of kube-system that won't get ready. */
-export const componentFailure = (trouble: Trouble): UserError =>
+export const componentFailure = (trouble: ComponentProblem): UserError =>
   new UserError(redactSecrets(describeTrouble(trouble)), {
     code: 'component-missing',
     hint: remedyOf(trouble),

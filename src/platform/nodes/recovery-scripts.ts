@@ -44,10 +44,10 @@ export const inspectData = (): RecoveryScript<ServerData> => ({
   answer: busy.or(serverData),
 })
 
-type Copied = Pick<Survivor, 'data'>
+type CopiedData = Pick<Survivor, 'data'>
 
 /** Stops RKE2 and copies its data. Fails, with RKE2 still running, if etcd has a quorum or the disk has no room. */
-export const copyData = (server: Copied) => script('copy-data', copyDataBody, { COPY: copyOf(server) })
+export const copyData = (server: CopiedData) => script('copy-data', copyDataBody, { COPY: copyOf(server) })
 
 /** `fault` says why the reset did not succeed, and `tail` is the end of its log. */
 const reset = z.object({ fault: z.string().default(''), tail: z.array(z.string()).default([]) })
@@ -60,7 +60,7 @@ const MAX_RESET_SECONDS = 172_800 - STOP_SECONDS
  * @param lost names of the nodes that are given up
  */
 export function resetMembers(
-  server: Copied,
+  server: CopiedData,
   lost: readonly string[],
   withinSeconds: number,
 ): RecoveryScript<z.output<typeof reset>> {
@@ -74,7 +74,7 @@ export function resetMembers(
 }
 
 /** Deletes the data of a former member. Fails without a copy. */
-export const dropData = (server: Copied) => script('drop-data', dropDataBody, { COPY: copyOf(server) })
+export const dropData = (server: CopiedData) => script('drop-data', dropDataBody, { COPY: copyOf(server) })
 
 /** Notes that the Nodes of the lost servers are deleted. */
 export const forgetLost = () =>

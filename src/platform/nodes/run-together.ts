@@ -7,7 +7,7 @@ interface Stoppable {
   readonly runner?: NodeRunner
 }
 
-type Steps<Context, Results extends readonly unknown[]> = {
+type ParallelSteps<Context, Results extends readonly unknown[]> = {
   readonly [At in keyof Results]: (context: Context) => Promise<Results[At]> | Results[At]
 }
 
@@ -19,7 +19,7 @@ type Steps<Context, Results extends readonly unknown[]> = {
  */
 export async function runTogether<Context extends Stoppable, Results extends readonly unknown[]>(
   context: Context,
-  steps: Steps<Context, [...Results]>,
+  steps: ParallelSteps<Context, [...Results]>,
 ): Promise<Results> {
   const failed = new AbortController()
   const signal = anySignal(context.signal, failed.signal)

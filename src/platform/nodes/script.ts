@@ -5,17 +5,17 @@ import prelude from './scripts/shared/prelude.sh'
 // Run Command's limit for a document with its parameters is 64 KB. The rest of the document is small.
 const MAX_COMMAND = 60_000
 
-type Source = Pick<Script<unknown>, 'name' | 'settings' | 'body'>
+type ScriptSource = Pick<Script<unknown>, 'name' | 'settings' | 'body'>
 
 /** The code that bash runs on the node: the settings, the prelude, and the body. */
-export const scriptText = ({ name, settings, body }: Source): string =>
+export const scriptText = ({ name, settings, body }: ScriptSource): string =>
   `${exportLines({ SCRIPT: name, ...settings })}${prelude}\n${body}`
 
-const lineOf = (script: Source) =>
+const lineOf = (script: ScriptSource) =>
   `exec bash -c "$(printf %s ${Buffer.from(scriptText(script)).toString('base64')} | base64 -d)"`
 
 /** By how many bytes a script with its settings is too long for Run Command. Not positive if it fits. */
-export const excessBytes = (script: Source): number =>
+export const excessBytes = (script: ScriptSource): number =>
   Math.ceil(((lineOf(script).length - MAX_COMMAND) * 3) / 4)
 
 /**
@@ -23,7 +23,7 @@ export const excessBytes = (script: Source): number =>
  * line endings. It is passed as an argument and not on stdin, so that no program in the script can consume the rest of it.
  * @throws Error if it is too long for Run Command, which would be a bug: the size depends on at most 50 nodes
  */
-export function commandLine(script: Source): string {
+export function commandLine(script: ScriptSource): string {
   const line = lineOf(script)
   if (line.length > MAX_COMMAND)
     throw new Error(`script ${script.name} has ${line.length} bytes, but Run Command allows ${MAX_COMMAND}`)

@@ -174,14 +174,14 @@ export const writePolicies = (files: NamedTexts) => writeFiles('write-policies',
 export const startServer = () =>
   defineScript({ name: 'start-server', body: startServerBody, answer: started })
 
-interface Join extends Configured {
+interface JoinSettings extends Configured {
   nodes: readonly NodeIdentity[]
   /** Private address of a server that has already joined. */
   through: string
   caHash: string
 }
 
-const join = (unit: 'rke2-server' | 'rke2-agent', options: Join) =>
+const join = (unit: 'rke2-server' | 'rke2-agent', options: JoinSettings) =>
   defineScript({
     name: unit === 'rke2-server' ? 'join-server' : 'join-agent',
     body: joinBody,
@@ -195,8 +195,8 @@ const join = (unit: 'rke2-server' | 'rke2-agent', options: Join) =>
     timeoutSeconds: START_SECONDS,
   })
 
-export const joinServer = (options: Join) => join('rke2-server', options)
-export const joinAgent = (options: Join) => join('rke2-agent', options)
+export const joinServer = (options: JoinSettings) => join('rke2-server', options)
+export const joinAgent = (options: JoinSettings) => join('rke2-agent', options)
 
 const serverStatus = z.object({
   name: z.string(),

@@ -38,8 +38,8 @@ const KUBE_BENCH = 'docker.io/aquasec/kube-bench:v0.15.6'
 
 /** kube-bench's newest benchmark for RKE2. It calls its test files `targets`; the `policies` target has only manual controls. */
 const BENCHMARK = 'rke2-cis-1.8'
-type Role = 'server' | 'agent'
-const TARGETS: Readonly<Record<Role, string>> = { server: 'master,etcd,controlplane,node', agent: 'node' }
+type CisRole = 'server' | 'agent'
+const TARGETS: Readonly<Record<CisRole, string>> = { server: 'master,etcd,controlplane,node', agent: 'node' }
 
 /**
  * 1.1.8 is about the manifest of etcd's pod, but this benchmark looks at etcd's own configuration. With `profile: cis` that file belongs to the
@@ -48,7 +48,7 @@ const TARGETS: Readonly<Record<Role, string>> = { server: 'master,etcd,controlpl
 const FAULTY_CONTROL = '1.1.8'
 
 /** The log patterns match the lines that check-cis-report.py prints. */
-export const runOn = (role: Role): TestRun => ({
+export const runOn = (role: CisRole): TestRun => ({
   suite: {
     name: 'cis',
     title: `CIS controls on ${role === 'server' ? 'a server' : 'an agent'}`,
@@ -69,7 +69,7 @@ export const runOn = (role: Role): TestRun => ({
 })
 
 /** A pod that sees the processes and RKE2's files of its node, which it can't change. It has no access to the API. */
-export function cisManifest(run: TestRun, role: Role, image: string) {
+export function cisManifest(run: TestRun, role: CisRole, image: string) {
   const { suite, namespace } = run
   const { name } = suite
   const metadata = { name, namespace, labels: LABELS }

@@ -1,4 +1,5 @@
 import {
+  type ComponentProblem,
   type Components,
   concernsOf,
   describeTrouble,
@@ -8,11 +9,10 @@ import {
   remedyOf,
   SYSTEM_SECONDS,
   subjectOf,
-  type Trouble,
 } from '../../decisions/failures/components.ts'
 import { allNodes } from '../../decisions/state/nodes.ts'
 import { distinct } from '../../runtime/distinct.ts'
-import { type Check, fail, type Problem, pass, type Verdict, warn } from './verdict/check.ts'
+import { type Check, type CheckProblem, fail, pass, type Verdict, warn } from './verdict/check.ts'
 import { joinProblems } from './verdict/join-problems.ts'
 
 export const components: Check = {
@@ -32,7 +32,7 @@ export const components: Check = {
 }
 
 /** The check `cilium` has these. */
-const isCilium = ({ name }: Trouble) => name === 'cilium' || name === 'cilium-operator'
+const isCilium = ({ name }: ComponentProblem) => name === 'cilium' || name === 'cilium-operator'
 
 /** A pod's first probes often fail. */
 const UNREADY_SECONDS = 30
@@ -40,11 +40,11 @@ const UNREADY_SECONDS = 30
 /** Fails only for what the settings of a new cluster have asked for. Anything else may be waiting for a later step. @param nodes all names */
 export function evaluateComponents(found: Components, nodes: readonly string[]): Verdict {
   const lasting = findLasting(found)
-  const isOverdue = ({ state, age }: Trouble) =>
+  const isOverdue = ({ state, age }: ComponentProblem) =>
     age >= (state === 'starting' ? SYSTEM_SECONDS : state === 'unready' ? UNREADY_SECONDS : 0)
   const own = found.troubles.filter((one) => (one.release || isManifest(one)) && !isCilium(one))
   const named = own.filter((one) => isOverdue(one) || isRequired(one, found))
-  const toProblem = (one: Trouble): Problem => {
+  const toProblem = (one: ComponentProblem): CheckProblem => {
     const [detail, remedy] = [describeTrouble(one), remedyOf(one)]
     // A lost node takes its pods along, and leaves others without a place.
     const more = { concerns: concernsOf(one), on: isManifest(one) ? [] : [one.node || nodes] }

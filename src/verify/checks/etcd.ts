@@ -15,11 +15,11 @@ import {
 } from './etcd/etcd-rules.ts'
 import {
   describeView,
+  type EtcdView,
   isPartial,
   isTimeout,
   type Member,
   statesOfVoters,
-  type View,
 } from './etcd/etcd-view.ts'
 import { answers, missingAnswers, type NodeAnswer } from './probes/query-nodes.ts'
 import { warnIfSingle } from './probes/server-parts.ts'
@@ -73,7 +73,7 @@ export function evaluateEtcd(
 }
 
 /** No server knows the members: either etcd runs nowhere, or nobody could say so in time. */
-function withoutMembers(servers: readonly NodeAnswer<ServerProbe>[], views: readonly View[]): Verdict {
+function withoutMembers(servers: readonly NodeAnswer<ServerProbe>[], views: readonly EtcdView[]): Verdict {
   const on = servers.map(({ node }) => node.name)
   const more = { on, cause: 'etcd', breaks: on } as const
   const isRunning = servers.some(({ node }) => node.state === 'running')
@@ -95,7 +95,7 @@ function withoutMembers(servers: readonly NodeAnswer<ServerProbe>[], views: read
   )
 }
 
-function describeCluster(members: readonly Member[], views: readonly View[]): string {
+function describeCluster(members: readonly Member[], views: readonly EtcdView[]): string {
   const quorum = quorumOf(members.length)
   const leader = views.find(({ etcd }) => etcd.isLeader)?.node.name
   return `${pluralize(quorum.voters, 'voter')}, quorum ${quorum.needed}, tolerates the loss of ${quorum.tolerated}; leader ${leader}`

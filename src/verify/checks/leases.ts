@@ -101,7 +101,7 @@ export function evaluateStandbys(
 // Node clocks differ a little, even with NTP.
 const SKEW_MS = 2_000
 
-interface Hosts {
+interface LeaseHosts {
   /** Node name by host name, of the servers that answered. */
   readonly names: ReadonlyMap<string, string>
   /** Whether these are all servers of the cluster. */
@@ -112,7 +112,7 @@ interface Hosts {
 export function evaluateLeases(
   { leases: read }: Pick<ClusterProbe, 'leases'>,
   servers: readonly string[],
-  hosts: Hosts = { names: new Map(), isComplete: true },
+  hosts: LeaseHosts = { names: new Map(), isComplete: true },
   expected: readonly string[] = EXPECTED_LEASES,
 ): Verdict {
   const leases = expected.map((name) => ({ name, ...evaluateLease(read, name, servers, hosts) }))
@@ -160,7 +160,7 @@ function evaluateLease(
   { list, firstAt, secondAt }: ClusterProbe['leases'],
   name: string,
   servers: readonly string[],
-  { names, isComplete }: Hosts,
+  { names, isComplete }: LeaseHosts,
 ): { holder?: string; fault?: string } {
   const lease = list.find((one) => one.name === name)
   if (!lease?.first.holder) return { fault: 'has no holder' }

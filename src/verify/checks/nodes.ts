@@ -6,7 +6,7 @@ import { firstLines, formatNames, groupedEvidence, type Remark, shorten } from '
 import { step } from '../../runtime/next-step.ts'
 import { isOrAre, pluralize } from '../../runtime/pluralize.ts'
 import { MISSING_SERVERS, missingMachines } from './etcd/missing-machines.ts'
-import { type ClusterProbe, describeLabelsAndTaints, type NodeGroup } from './probes/cluster-script.ts'
+import { type ClusterProbe, describeLabelsAndTaints, type ProbedNodeGroup } from './probes/cluster-script.ts'
 import { type Check, type FailOptions, fail, pass, type Verdict, warn } from './verdict/check.ts'
 
 export const nodes: Check = {
@@ -97,7 +97,7 @@ export function evaluateNodes(
 }
 
 /** Splits nodes that lack something by what is expected of them, since an index means another label for each. */
-function byExpectation(group: NodeGroup, expected: readonly ExpectedNodes[]) {
+function byExpectation(group: ProbedNodeGroup, expected: readonly ExpectedNodes[]) {
   if (!group.lacks.length) return [{ ...group, respelled: [] }]
   const members = new Set(group.names)
   return expected
@@ -173,7 +173,7 @@ function originOf(faults: readonly NodeFault[], missing: ReturnType<typeof missi
 }
 
 function faultsOfAll(
-  groups: readonly NodeGroup[],
+  groups: readonly ProbedNodeGroup[],
   machines: readonly ClusterNode[],
   { expected, isForeign }: Expectations,
 ): NodeFault[] {
@@ -208,11 +208,11 @@ function faultsOfAll(
   ]
 }
 
-type Fault = Pick<NodeFault, 'what' | 'remedy'>
+type NodeProblem = Pick<NodeFault, 'what' | 'remedy'>
 
 /** Signs that a node does not report. */
-function absenceOf({ ready, stale }: NodeGroup, { state }: ClusterNode): Fault[] {
-  const faults: Fault[] = []
+function absenceOf({ ready, stale }: ProbedNodeGroup, { state }: ClusterNode): NodeProblem[] {
+  const faults: NodeProblem[] = []
   if (state !== 'running') faults.push({ what: `is ${state}`, remedy: 'describe' })
   // A running kubelet reports False itself; Kubernetes sets Unknown when the kubelet is silent.
   if (ready !== 'True')
@@ -226,12 +226,12 @@ function absenceOf({ ready, stale }: NodeGroup, { state }: ClusterNode): Fault[]
 }
 
 function faultsOf(
-  group: NodeGroup,
+  group: ProbedNodeGroup,
   { role, lacks }: ClusterNode,
   agentRoles: readonly string[],
   expected: readonly string[] = [],
-): Fault[] {
-  const faults: Fault[] = []
+): NodeProblem[] {
+  const faults: NodeProblem[] = []
   const add = (what: string, remedy: Remedy = 'describe') => faults.push({ what, remedy })
   const server = role === 'server'
   const serverRoles = lacks ? [lacks === 'etcd' ? 'control-plane' : 'etcd'] : SERVER_ROLES
@@ -248,7 +248,7 @@ function faultsOf(
 
 const SHOWN = 6
 
-const describe = ({ names, ready, version, roles }: NodeGroup) =>
+const describe = ({ names, ready, version, roles }: ProbedNodeGroup) =>
   `${formatNames(names)}: ${ready === 'True' ? 'Ready' : `Ready ${ready}`}, ${version}, roles ${roles.join('+') || 'none'}`
 
 /** The requested labels and taints, of those nodes that have them all. */

@@ -59,7 +59,7 @@ export function evaluatePorts(nodes: readonly NodeAnswer<NodeProbe>[]): Verdict 
   return pass(`TCP ${open.join(', ')} are open between the nodes that need them`, { evidence })
 }
 
-interface Blocked {
+interface BlockedPort {
   readonly from: string
   readonly to: string
   readonly ports: readonly number[]
@@ -75,7 +75,7 @@ const ESSENTIAL: readonly number[] = [...NEEDED_PORTS['on servers'], ...NEEDED_P
 const blockedFrom = (
   { node, answer }: { node: { name: string }; answer: NodeProbe },
   listening: Listening,
-): Blocked[] =>
+): BlockedPort[] =>
   answer.blocked.flatMap(({ ports: closed, why, to }) =>
     to
       .map((name) => ({
@@ -88,7 +88,7 @@ const blockedFrom = (
   )
 
 /** The nodes that reach none of the servers on this port, and the servers that none of the others reaches. */
-function isolatedOn(port: number, blocked: readonly Blocked[], listening: Listening): string[] {
+function isolatedOn(port: number, blocked: readonly BlockedPort[], listening: Listening): string[] {
   const servers = nodesWith(port, listening)
   const closed = new Set(
     blocked.flatMap(({ from, to, ports }) => (ports.includes(port) ? `${from} ${to}` : [])),
@@ -103,11 +103,11 @@ function isolatedOn(port: number, blocked: readonly Blocked[], listening: Listen
 }
 
 /** `pr-42-agent-1 → pr-42-server-1: TCP 6443 (Kubernetes API), no answer` */
-const eachPort = ({ from, to, ports: closed, why }: Blocked) =>
+const eachPort = ({ from, to, ports: closed, why }: BlockedPort) =>
   closed.map((port) => `${from} → ${to}: TCP ${describePort(port)}, ${why}`)
 
 /** `server-1 → agent-1 to agent-3: TCP 10250 (kubelet), no answer`. One line for all nodes that fail in the same way. */
-function describeRoutes(blocked: readonly Blocked[]): string[] {
+function describeRoutes(blocked: readonly BlockedPort[]): string[] {
   const sources = [...new Set(blocked.map(({ from }) => from))]
   const ofSource = (source: string) =>
     groupLines(
@@ -129,7 +129,7 @@ const nodesWith = (port: number, listening: Listening) =>
 const describePort = (port: number) => `${port} (${purposeOf(port)})`
 
 /** A security group drops packets, so there is no answer. Anything else comes from a firewall of the other node. */
-function remedyFor(blocked: readonly Blocked[]): string {
+function remedyFor(blocked: readonly BlockedPort[]): string {
   const closed = sortPorts(blocked.flatMap((one) => one.ports)).join(', ')
   const targets = formatNames([...new Set(blocked.map(({ to }) => to))])
   return blocked.every(({ why }) => why === 'no answer')

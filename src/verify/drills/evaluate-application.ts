@@ -13,7 +13,7 @@ import { type Absence, logsOf, type Request, type Traffic } from '../report/traf
 /** A failure this shortly before the machines return means that requests were still failing. */
 const LAST_MS = 5_000
 
-interface Scene {
+interface ApplicationDrillSetup {
   /** Undefined if its pods are unknown. */
   readonly application: Application | undefined
   /** The names of all servers. */
@@ -21,7 +21,10 @@ interface Scene {
 }
 
 /** Adds to the verdict of a drill with `probe` which pods were lost, how requests fared, and whether the application is at fault. */
-export function evaluateApplication(verdict: Verdict, { application, servers }: Scene): Verdict {
+export function evaluateApplication(
+  verdict: Verdict,
+  { application, servers }: ApplicationDrillSetup,
+): Verdict {
   const { traffic } = verdict
   if (!traffic?.absence || !logsOf(traffic, 'probe').length) return verdict
   const { absence } = traffic

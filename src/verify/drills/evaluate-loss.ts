@@ -5,7 +5,7 @@ import { figure, secondsFigure } from './expected-figures.ts'
 import type { Writes } from './writer-scripts.ts'
 
 /** The measurements of the drill. Fields are missing if it ended earlier. */
-export interface Loss {
+export interface MachineLoss {
   /** The name of the lost machine, or of the zone and its machines. */
   readonly victim: string
   readonly voters: number
@@ -23,7 +23,7 @@ export interface Loss {
 }
 
 /** @param longestWriteGap how long writes may fail, in seconds */
-export function evaluateLoss(loss: Loss, longestWriteGap: number): Verdict {
+export function evaluateLoss(loss: MachineLoss, longestWriteGap: number): Verdict {
   const { victim, writes, healthy, error, restoredSeconds } = loss
   const more = { evidence: evidenceOf(loss), figures: figuresOf(loss) }
   if (restoredSeconds === undefined)
@@ -84,7 +84,7 @@ export function failIfGapTooLong(
   return fail('write-gap', `writes failed for ${gap.toFixed(1)} s (limit ${longestWriteGap} s)`, remedy, more)
 }
 
-function figuresOf(loss: Loss): Figure[] {
+function figuresOf(loss: MachineLoss): Figure[] {
   const { writes, oldLeader, newLeader } = loss
   return [
     ...(writes ? requestFigures(writes, oldLeader === newLeader ? 'etcd keeps its leader' : undefined) : []),
@@ -127,7 +127,7 @@ export function requestFigures(
   ]
 }
 
-function evidenceOf({ newLeader, oldLeader, healthy, voters, writes, error }: Loss): string[] {
+function evidenceOf({ newLeader, oldLeader, healthy, voters, writes, error }: MachineLoss): string[] {
   return [
     newLeader === undefined ? '' : `etcd leader before: ${oldLeader}, after: ${newLeader || 'none'}`,
     healthy === undefined

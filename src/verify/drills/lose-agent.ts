@@ -27,7 +27,7 @@ const START_SECONDS = 60
 const MOVE_SECONDS = 180
 
 /** The measurements of the drill. Fields are missing if it ended earlier. */
-interface Move {
+interface PodMove {
   victim?: ClusterNode
   /** Seconds from the power loss. */
   noticedSeconds?: number
@@ -45,7 +45,7 @@ async function lose(context: CheckContext, longestWriteGap: number): Promise<Ver
   const noPower = skipIfNoPowerControl(context, agents)
   if (noPower) return noPower
   if (running.length < 2 || !writer) return skip('with fewer than 2 agents, pods have nowhere to go')
-  const move: Move = {}
+  const move: PodMove = {}
   return await runSafely(context, writer, {
     victims: agents,
     measure: (writing) => measure(context, { writer, agents: running }, writing, move),
@@ -57,7 +57,7 @@ async function measure(
   context: CheckContext,
   { writer, agents }: { writer: ClusterNode; agents: readonly ClusterNode[] },
   writing: Writing,
-  move: Move,
+  move: PodMove,
 ): Promise<void> {
   const preferred = context.application && chooseVictim(context.application, agents, ({ name }) => [name])
   const placePod = (victim: string) => queryAnyNode(context, drillPod(victim, preferred?.name), [writer])
@@ -85,7 +85,7 @@ async function watch(
   context: CheckContext,
   placePod: (victim: string) => Promise<PlacedPod>,
   { note }: Writing,
-  move: Move,
+  move: PodMove,
 ): Promise<void> {
   const { name = '' } = move.victim ?? {}
   const since = context.clock.now()
@@ -111,7 +111,7 @@ async function watch(
 }
 
 function judge(
-  { victim, noticedSeconds, movedSeconds, to, restoredSeconds, writes }: Move,
+  { victim, noticedSeconds, movedSeconds, to, restoredSeconds, writes }: PodMove,
   error: string | undefined,
   longestWriteGap: number,
 ): Verdict {

@@ -50,13 +50,13 @@ async function loseActive(context: CheckContext, longestWriteGap: number): Promi
 
 const isUp = ({ answer }: BalancerSide) => answer?.nginx === true && answer.keepalived
 
-interface Scene {
+interface BalancerDrillSetup {
   readonly victim: BalancerSide
   /** The floating address. */
   readonly address: string
 }
 
-interface Measured {
+interface BalancerMeasurement {
   readonly writes: Writes
   /** Name of the side that has the address afterwards. */
   readonly active: string | undefined
@@ -64,9 +64,9 @@ interface Measured {
 
 async function measure(
   context: CheckContext,
-  { victim, address }: Scene,
+  { victim, address }: BalancerDrillSetup,
   { read, note }: Writing,
-): Promise<Measured> {
+): Promise<BalancerMeasurement> {
   note(`disconnecting ${victim.name}, the active load balancer machine`)
   const [outcome] = await context.runner.run(loseSide(address, AWAY_SECONDS), [victim])
   if (!outcome?.ok)
@@ -96,7 +96,7 @@ const waitForBoth = (context: CheckContext) =>
 function judge(
   victim: BalancerSide,
   successor: BalancerSide,
-  { active, writes: { accepted, refused, longestGapMs } }: Measured,
+  { active, writes: { accepted, refused, longestGapMs } }: BalancerMeasurement,
   longestWriteGap: number,
 ): Verdict {
   const gap = longestGapMs / 1000

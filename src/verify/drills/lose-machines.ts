@@ -6,7 +6,7 @@ import { nodesAre } from '../../runtime/events.ts'
 import { leaderOf } from '../checks/etcd.ts'
 import type { CheckContext } from '../checks/probes/check-context.ts'
 import { fail, skip, type Verdict } from '../checks/verdict/check.ts'
-import { evaluateLoss, type Loss } from './evaluate-loss.ts'
+import { evaluateLoss, type MachineLoss } from './evaluate-loss.ts'
 import { findLeader, moveLeader } from './find-leader.ts'
 import { runSafely } from './run-safely.ts'
 import {
@@ -22,7 +22,7 @@ import {
 import type { Writing } from './while-writing.ts'
 
 /** The machines to power off. */
-export interface Target {
+export interface DrillTarget {
   /** For the report: the name of the machine or zone. */
   readonly name: string
   /** For the log: what the target is, such as `the etcd leader`. */
@@ -32,8 +32,8 @@ export interface Target {
   readonly leader?: ClusterNode
 }
 
-interface Scene {
-  readonly target: Target
+interface MachineDrillSetup {
+  readonly target: DrillTarget
   /** The servers that stay. The first one writes to the API. */
   readonly survivors: readonly ClusterNode[]
 }
@@ -46,7 +46,7 @@ interface Scene {
 export async function loseMachines(
   context: CheckContext,
   longestWriteGap: number,
-  choose: (nodes: ClusterNodes, leader: ClusterNode) => Target | Verdict,
+  choose: (nodes: ClusterNodes, leader: ClusterNode) => DrillTarget | Verdict,
 ): Promise<Verdict> {
   const nodes = await context.nodes()
   const { servers } = nodes
@@ -67,7 +67,7 @@ export async function loseMachines(
     )
   const { leader: wanted = leader } = target
   await moveLeader(context, leader, wanted)
-  const loss: Loss = { victim: target.name, voters: servers.length, oldLeader: wanted.name }
+  const loss: MachineLoss = { victim: target.name, voters: servers.length, oldLeader: wanted.name }
   return await runSafely(context, writer, {
     victims: target.machines,
     measure: (writing) => lose(context, { target, survivors }, writing, loss),
@@ -76,7 +76,12 @@ export async function loseMachines(
 }
 
 /** Fills in `loss` step by step, so that a timeout keeps what was measured until then. */
-async function lose(context: CheckContext, scene: Scene, writing: Writing, loss: Loss): Promise<void> {
+async function lose(
+  context: CheckContext,
+  scene: MachineDrillSetup,
+  writing: Writing,
+  loss: MachineLoss,
+): Promise<void> {
   const { target, survivors } = scene
   await whilePoweredOff(context, target, writing, () => watch(context, scene, writing, loss))
   loss.restoredSeconds = await waitForRecovery(context, { machines: target.machines, survivors })
@@ -100,7 +105,7 @@ export const skipIfNoPowerControl = (
 /** Cuts the power, and restores it whatever happens: also after an error or a cancelled run. @param isLoss see `whileAway` */
 export async function whilePoweredOff(
   context: CheckContext,
-  { name, what, machines }: Target,
+  { name, what, machines }: DrillTarget,
   { note, whileAway }: Writing,
   watch: () => Promise<void>,
   isLoss = true,
@@ -121,9 +126,9 @@ export async function whilePoweredOff(
 
 async function watch(
   context: CheckContext,
-  { target: { name, machines }, survivors }: Scene,
+  { target: { name, machines }, survivors }: MachineDrillSetup,
   { read, note }: Writing,
-  loss: Loss,
+  loss: MachineLoss,
 ): Promise<void> {
   context.log.info(`${name} is being stopped; watching the writes`)
   let isOver = false

@@ -34,7 +34,7 @@ const view = z.object({
   containers: z.number(),
   end,
 })
-type View = z.output<typeof view>
+type QuorumView = z.output<typeof view>
 
 export const viewScript = () => defineScript({ name: 'drill-view', body, answer: view, timeoutSeconds: 60 })
 
@@ -42,8 +42,8 @@ export const viewScript = () => defineScript({ name: 'drill-view', body, answer:
 interface Outage {
   readonly victims: readonly ClusterNode[]
   /** What the remaining server showed before and during the outage. */
-  before?: View
-  during?: View
+  before?: QuorumView
+  during?: QuorumView
   /** Writes during the outage. */
   writes?: Writes
   restoredSeconds?: number

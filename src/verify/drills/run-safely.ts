@@ -6,7 +6,7 @@ import { queryAnyNode } from '../checks/probes/query-nodes.ts'
 import { fail, type Verdict } from '../checks/verdict/check.ts'
 import { type Timeline, type Writing, whileWriting } from './while-writing.ts'
 
-interface Steps {
+interface DrillSteps {
   /** Nodes that may be lost or cut off. */
   readonly victims: readonly ClusterNode[]
   measure(writing: Writing): Promise<void>
@@ -19,7 +19,11 @@ interface Steps {
  * repairs it.
  * @param writer a server that stays
  */
-export async function runSafely(context: CheckContext, writer: ClusterNode, steps: Steps): Promise<Verdict> {
+export async function runSafely(
+  context: CheckContext,
+  writer: ClusterNode,
+  steps: DrillSteps,
+): Promise<Verdict> {
   const timeline: Timeline = { events: [] }
   let isStarted = false
   let reason: string | undefined

@@ -1,7 +1,7 @@
 import { pluralize } from '../../runtime/pluralize.ts'
 import type { Finding, Report } from './report.ts'
 
-export type Part = NonNullable<Finding['parts']>[number]
+export type ReportedPart = NonNullable<Finding['parts']>[number]
 
 /** A figure's name is its key: `compare-with` matches figures by it too. */
 const OF_PROBE = [
@@ -42,7 +42,7 @@ export const FOUND_BY = {
 } as const
 
 /** `lost 1 of 3 pods` */
-export function describeLoss({ pods }: Part): string {
+export function describeLoss({ pods }: ReportedPart): string {
   const lost = pods.filter((pod) => pod.lost).length
   if (!lost) return pods.length ? 'not hit' : 'had no ready pod'
   return pods.length === 1 ? 'lost its only pod' : `lost ${lost} of ${pods.length} pods`
@@ -51,7 +51,7 @@ export function describeLoss({ pods }: Part): string {
 const MAX_NODES = 8
 
 /** Where a part runs, the lost nodes first: `server-1 (2 pods, lost)`. */
-export function placesOf({ pods }: Part): { text: string; isLost: boolean }[] {
+export function placesOf({ pods }: ReportedPart): { text: string; isLost: boolean }[] {
   const nodes = new Map(
     pods.toSorted((a, b) => Number(b.lost) - Number(a.lost)).map(({ node, lost }) => [node, lost]),
   )
@@ -64,7 +64,7 @@ export function placesOf({ pods }: Part): { text: string; isLost: boolean }[] {
   return more ? [...places, { text: pluralize(more, 'more node'), isLost: false }] : places
 }
 
-export const listPlaces = (part: Part): string =>
+export const listPlaces = (part: ReportedPart): string =>
   placesOf(part)
     .map(({ text }) => text)
     .join(', ')

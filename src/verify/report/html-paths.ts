@@ -1,7 +1,7 @@
 import { formatNames } from '../../runtime/name-ranges.ts'
 import { MARKS } from './conclusion.ts'
 import { html, type Markup } from './markup.ts'
-import { describePath, PATH_NAMES, PATHS, type Path, sourceOfPath } from './paths.ts'
+import { describePath, PATH_NAMES, PATHS, type PathKind, sourceOfPath } from './paths.ts'
 import type { Finding, Report } from './report.ts'
 import { simulationMark } from './simulation.ts'
 
@@ -31,7 +31,7 @@ export function pathsHtml({ cluster, topology, findings }: Report): Markup | und
 ${rows.map((row) => html`<tr><th>${title(row)}${PATH_NAMES.map((path) => cell(row, path))}\n`)}</table></div>`
 }
 
-function cell({ passed, failed, denied }: Row, path: Path): Markup {
+function cell({ passed, failed, denied }: Row, path: PathKind): Markup {
   if (failed.includes(path)) return html`<td class="fail" title="${describePath(path)}">${MARKS.fail}`
   if (denied.includes(path)) return html`<td class="warn">?`
   return passed.includes(path) ? html`<td class="pass">${MARKS.pass}` : html`<td class="dim">${MARKS.skip}`

@@ -6,8 +6,8 @@ import {
   describeUntested,
   FOUND_BY,
   otherProblems,
-  type Part,
   placesOf,
+  type ReportedPart,
 } from './application.ts'
 import { changesTitle, describeChanges, formatTime } from './changes.ts'
 import {
@@ -133,7 +133,7 @@ ${finding.parts?.map(partHtml)}
 ${measurementsHtml(finding)}
 </div>`
 
-const partHtml = (part: Part) => html`
+const partHtml = (part: ReportedPart) => html`
 <div class="part"><p><b>${part.name}</b><br><small>${FOUND_BY[part.foundBy]}; ${describeLoss(part)}</small></p>
 ${placesOf(part).map(({ text, isLost }) => html`<span class="agent${isLost && ' lost'}">${text}</span>`)}</div>`
 

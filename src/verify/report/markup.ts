@@ -2,14 +2,14 @@
 export interface Markup {
   readonly markup: string
 }
-type Part = string | number | Markup | readonly Part[] | false | undefined
+type MarkupPart = string | number | Markup | readonly MarkupPart[] | false | undefined
 
 /** Everything between the literal parts is escaped, unless it is markup itself. Attributes need quotes. */
-export const html = (literals: TemplateStringsArray, ...parts: readonly Part[]): Markup => ({
+export const html = (literals: TemplateStringsArray, ...parts: readonly MarkupPart[]): Markup => ({
   markup: literals.reduce((all, literal, at) => all + render(parts[at - 1]) + literal),
 })
 
-function render(part: Part): string {
+function render(part: MarkupPart): string {
   if (part === undefined || part === false) return ''
   if (typeof part === 'string' || typeof part === 'number') return escapeText(String(part))
   return 'markup' in part ? part.markup : part.map(render).join('')

@@ -17,15 +17,15 @@ export const PATHS = {
   extension: 'webhooks and APIs',
 } as const
 
-export type Path = keyof typeof PATHS
+export type PathKind = keyof typeof PATHS
 
-export const PATH_NAMES = Object.keys(PATHS) as Path[]
+export const PATH_NAMES = Object.keys(PATHS) as PathKind[]
 
 /** Who connects. */
-export function sourceOfPath(path: Path): 'pod' | 'node' | 'API server' {
+export function sourceOfPath(path: PathKind): 'pod' | 'node' | 'API server' {
   if (path === 'from-node') return 'node'
   return ['kubelet', 'from-api', 'extension'].includes(path) ? 'API server' : 'pod'
 }
 
 /** `pod → a Service` */
-export const describePath = (path: Path): string => `${sourceOfPath(path)} → ${PATHS[path]}`
+export const describePath = (path: PathKind): string => `${sourceOfPath(path)} → ${PATHS[path]}`

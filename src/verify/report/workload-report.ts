@@ -1,7 +1,7 @@
 import { type Redact, redactFields } from '../../decisions/values/redact-values.ts'
 import { findProblems } from '../../decisions/workloads/find-problems.ts'
 import { askForLogs } from '../../decisions/workloads/log-errors.ts'
-import type { Problem, Scene } from '../../decisions/workloads/problem.ts'
+import type { DiagnosisInput, Problem } from '../../decisions/workloads/problem.ts'
 import type { PodLog } from '../../decisions/workloads/snapshot.ts'
 import { timelineOf } from '../../decisions/workloads/timeline.ts'
 import { isOrAre, pluralize } from '../../runtime/pluralize.ts'
@@ -22,7 +22,7 @@ export interface WorkloadReport {
 }
 
 /** Says why applications don't work, the likeliest cause first. @param logsOf the namespaces whose logs were asked for */
-export function reportWorkloads(scene: Scene, logsOf: readonly string[]): WorkloadReport {
+export function reportWorkloads(scene: DiagnosisInput, logsOf: readonly string[]): WorkloadReport {
   const problems = findProblems({ ...scene, logsOf })
   const hasCause = problems[0]?.standing === 'cause'
   const [first = `No cause was found in the cluster. ${describeSearch(scene)}`, ...others] = problems
@@ -77,7 +77,7 @@ function describeSearch({
   policies,
   unread,
   history,
-}: Scene): string {
+}: DiagnosisInput): string {
   const counts = [
     [nodes.length, 'node'],
     [pods.reduce((sum, { count }) => sum + count, 0), 'pod'],
@@ -99,7 +99,7 @@ function describeSearch({
 }
 
 function missingLogs(
-  { logs, omittedLogs, namespaces, pods, unread }: Scene,
+  { logs, omittedLogs, namespaces, pods, unread }: DiagnosisInput,
   logsOf: readonly string[],
 ): string[] {
   if (omittedLogs)

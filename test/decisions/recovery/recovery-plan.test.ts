@@ -1,5 +1,9 @@
 import { expect, test } from '@jest/globals'
-import { type Inspected, recoveryPlan, type Survey } from '../../../src/decisions/recovery/recovery-plan.ts'
+import {
+  type InspectedServer,
+  type RecoveryInspection,
+  recoveryPlan,
+} from '../../../src/decisions/recovery/recovery-plan.ts'
 import type { ClusterNode } from '../../../src/decisions/state/nodes.ts'
 
 const node = (index: number, more = {}) =>
@@ -19,7 +23,7 @@ const member = (index: number, more = {}) => ({
   ...more,
 })
 const members = (...indexes: number[]) => indexes.map((index) => member(index))
-const server = (index: number, revision: number, more: Partial<Inspected> = {}): Inspected => ({
+const server = (index: number, revision: number, more: Partial<InspectedServer> = {}): InspectedServer => ({
   node: node(index),
   healthy: false,
   empty: false,
@@ -37,7 +41,7 @@ const off = (index: number, more = {}) => ({
   unseen: [{ node: node(index, { state: 'stopped', ...more }), why: 'is off' }],
 })
 
-function decide(inspected: Inspected[], more: Partial<Survey> = {}): string {
+function decide(inspected: InspectedServer[], more: Partial<RecoveryInspection> = {}): string {
   const plan = recoveryPlan({ inspected, unseen: [], untagged: [], ...more })
   if ('error' in plan) return `${plan.error} ${plan.hint}`
   const dropped = plan.outdated.map((one) => one.node.name)

@@ -1,17 +1,18 @@
 import { readRecorded } from '../../../bench/failures/recorded.ts'
-import type { Scene } from '../../../src/decisions/workloads/problem.ts'
+import type { DiagnosisInput } from '../../../src/decisions/workloads/problem.ts'
 import { useLocalAdvice } from '../../../src/runtime/advice.ts'
 import { reportWorkloads } from '../../../src/verify/report/workload-report.ts'
 
 const RECORDED = readRecorded()
 
 /** A copy of what a real cluster answered in a case of `npm run bench -- failures`, for a test to change. */
-export const aScene = (name: string): Scene => structuredClone(RECORDED[name])
+export const aScene = (name: string): DiagnosisInput => structuredClone(RECORDED[name])
 
-export const podOf = (scene: Scene, owner: string) => scene.pods.find((pod) => pod.owner.name === owner)
+export const podOf = (scene: DiagnosisInput, owner: string) =>
+  scene.pods.find((pod) => pod.owner.name === owner)
 
 /** The report of a job with `cloud: local`, or on AWS. */
-export function reportOn(scene: Scene, { isLocal = true } = {}) {
+export function reportOn(scene: DiagnosisInput, { isLocal = true } = {}) {
   useLocalAdvice(isLocal)
   try {
     return reportWorkloads(scene, [])

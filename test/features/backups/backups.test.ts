@@ -3,7 +3,7 @@ import { Readable } from 'node:stream'
 import { expect, test } from '@jest/globals'
 import { newestSnapshot } from '../../../src/features/backups/decisions/backup-record.ts'
 import { inspectSnapshot } from '../../../src/features/backups/phases/snapshot-file.ts'
-import type { Comparison } from '../../../src/features/backups/platform/restore-scripts.ts'
+import type { RestoreComparison } from '../../../src/features/backups/platform/restore-scripts.ts'
 import { sealSecrets, unsealSecrets } from '../../../src/features/backups/platform/seal-secrets.ts'
 import { evaluateRestore } from '../../../src/features/backups/verify/restore.ts'
 import { evaluateBackups } from '../../../src/features/backups/verify/snapshots.ts'
@@ -69,7 +69,7 @@ test.each([
 })
 
 const secrets = { kind: 'secrets', count: 2, restored: 2, hash: 'ab', same: true }
-const restored: Comparison = {
+const restored: RestoreComparison = {
   ...{
     place: 's3://b/1.db',
     takenAt: 0,
@@ -82,7 +82,7 @@ const restored: Comparison = {
   ...{ missingCount: 0, missing: [], secretsFault: '' },
 }
 
-test.each<[Partial<Comparison>, string, string, RegExp]>([
+test.each<[Partial<RestoreComparison>, string, string, RegExp]>([
   [{}, 'a', 'pass', /in 90 s .* 2 hours old.*nothing is missing.*Volume data is not stored in etcd/],
   [
     { kinds: [{ ...secrets, restored: 1, same: false }] },

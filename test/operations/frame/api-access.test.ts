@@ -5,7 +5,11 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { SSMClient } from '@aws-sdk/client-ssm'
 import { afterAll, beforeAll, expect, test } from '@jest/globals'
-import { type Access, closeApiAccess, openApiAccess } from '../../../src/operations/frame/api-access.ts'
+import {
+  type ApiConnection,
+  closeApiAccess,
+  openApiAccess,
+} from '../../../src/operations/frame/api-access.ts'
 import { processMark } from '../../../src/runtime/process-mark.ts'
 import { storedKubeconfig } from '../../decisions/state/stored-kubeconfig.ts'
 import { startIdleProcess } from '../../idle-process.ts'
@@ -36,7 +40,10 @@ function stepOf(apiAccess, hasPostStep = true, machines: readonly object[] = [],
   }
   const answer = { Parameter: { Value }, InstanceInformationList: machines }
   const ssm = answering(new SSMClient({ region: 'eu-west-1' }), () => answer)
-  const access: Access = { aws: { ssm, region: 'eu-west-1' }, spec: { clusterName: 'demo', apiAccess } }
+  const access: ApiConnection = {
+    aws: { ssm, region: 'eu-west-1' },
+    spec: { clusterName: 'demo', apiAccess },
+  }
   return { ...step, exported, kit, open: () => openApiAccess(access, kit) }
 }
 

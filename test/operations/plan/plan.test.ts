@@ -5,8 +5,8 @@ import type { World } from '../../../local-cloud/src/simulated-aws/world/world.t
 import { startWireServer, type WireServer } from '../../../local-cloud/test/simulated-aws/wire/wire-server.ts'
 import type { Context } from '../../../src/context/context.ts'
 import { runPhases } from '../../../src/context/phase.ts'
-import type { Change, PlanRow } from '../../../src/decisions/machines/plan.ts'
-import { type Plan, planCluster } from '../../../src/operations/plan/plan-cluster.ts'
+import type { MachineChange, PlanRow } from '../../../src/decisions/machines/plan.ts'
+import { type ClusterPlan, planCluster } from '../../../src/operations/plan/plan-cluster.ts'
 import { obstaclesOf, planMarkdown } from '../../../src/operations/plan/plan-markdown.ts'
 import { estimateCost } from '../../../src/phases/plan/estimate-cost.ts'
 import { provisionNodes } from '../../../src/phases/provision-nodes.ts'
@@ -34,7 +34,8 @@ const holdings = ({ instances, volumes, interfaces, securityGroups, loadBalancer
 
 const READS = /:(Describe|Get|List|Simulate)/
 
-const of = ({ resources }: Plan, change: Change) => resources.filter((one) => one.change === change)
+const of = ({ resources }: ClusterPlan, change: MachineChange) =>
+  resources.filter((one) => one.change === change)
 
 const namesOf = (resources: readonly PlanRow[]) => resources.map(({ name }) => name)
 

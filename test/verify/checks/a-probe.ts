@@ -1,4 +1,4 @@
-import type { ClusterProbe, NodeGroup } from '../../../src/verify/checks/probes/cluster-script.ts'
+import type { ClusterProbe, ProbedNodeGroup } from '../../../src/verify/checks/probes/cluster-script.ts'
 import type { NodeProbe } from '../../../src/verify/checks/probes/node-script.ts'
 import type { NodeAnswer } from '../../../src/verify/checks/probes/query-nodes.ts'
 import { aCluster, aNode } from './a-cluster.ts'
@@ -11,8 +11,8 @@ const { cilium } = healthy({ name: 'check-cluster' }, aNode('server', 1)) as Clu
 export const group = (
   role: 'server' | 'agent',
   count: number,
-  change: Partial<NodeGroup> = {},
-): NodeGroup => ({
+  change: Partial<ProbedNodeGroup> = {},
+): ProbedNodeGroup => ({
   names: aCluster(role === 'server' ? count : 0, role === 'agent' ? count : 0)[`${role}s`].map(
     ({ name }) => name,
   ),

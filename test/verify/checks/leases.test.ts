@@ -1,12 +1,12 @@
 import { evaluateLeases } from '../../../src/verify/checks/leases.ts'
-import type { NodeGroup } from '../../../src/verify/checks/probes/cluster-script.ts'
+import type { ProbedNodeGroup } from '../../../src/verify/checks/probes/cluster-script.ts'
 import { aCluster } from './a-cluster.ts'
 import { cluster, group, LEASES, lease } from './a-probe.ts'
 import { cases } from './verdict-cases.ts'
 
 const { servers } = aCluster(3, 3)
 const names = servers.map(({ name }) => name)
-const leases = (list: ReturnType<typeof lease>[], groups?: NodeGroup[]) =>
+const leases = (list: ReturnType<typeof lease>[], groups?: ProbedNodeGroup[]) =>
   evaluateLeases(cluster(groups, list), names)
 const others = LEASES.slice(1).map((name) => lease(name))
 cases('leases', [

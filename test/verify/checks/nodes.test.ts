@@ -2,7 +2,7 @@ import { expect, test } from '@jest/globals'
 import { expectedNodes } from '../../../src/decisions/settings/labels-and-taints.ts'
 import type { ClusterNodes, MachineCounts } from '../../../src/decisions/state/nodes.ts'
 import { evaluateNodes } from '../../../src/verify/checks/nodes.ts'
-import type { NodeGroup } from '../../../src/verify/checks/probes/cluster-script.ts'
+import type { ProbedNodeGroup } from '../../../src/verify/checks/probes/cluster-script.ts'
 import { aCluster, aNode } from './a-cluster.ts'
 import { cluster, group } from './a-probe.ts'
 import { cases } from './verdict-cases.ts'
@@ -18,10 +18,10 @@ const marked = (machines: ClusterNodes) =>
     },
     machines,
   )
-const nodes = (groups?: NodeGroup[], machines = aCluster(3, 3), wanted?: MachineCounts) =>
+const nodes = (groups?: ProbedNodeGroup[], machines = aCluster(3, 3), wanted?: MachineCounts) =>
   evaluateNodes(cluster(groups), machines, { expected: marked(machines), wanted })
 const agents = group('agent', 3)
-test.each<[string, Partial<NodeGroup>, RegExp]>([
+test.each<[string, Partial<ProbedNodeGroup>, RegExp]>([
   ['a label that speaks of a role', { lacks: [0] }, /^Set it with kubectl label node/],
   ['a taint', { lacks: [2] }, /kubectl taint node/],
   ['a role', { roles: [] }, /join-agents again/],

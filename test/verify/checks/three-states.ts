@@ -10,7 +10,7 @@ import { aCluster } from './a-cluster.ts'
 import { aContext } from './a-context.ts'
 
 /** What nodes and AWS answer. */
-interface Scene {
+interface ClusterFixture {
   readonly reply: Reply
   readonly more: Partial<CheckContext>
 }
@@ -50,15 +50,19 @@ const TESTS: Readonly<Record<string, object>> = {
 const whole = answersOf(machines, { wireguard: true, hubble: true })
 
 /** A cluster with everything that can be checked, all of it healthy. */
-export const HEALTHY: Scene = {
+export const HEALTHY: ClusterFixture = {
   reply: (script, node) => TESTS[script.name] ?? whole(script, node),
   more: { startsPods: true, wireguard: true, nodes: async () => machines, balancer: async () => balancer },
 }
 
-export const contextOf = ({ reply, more }: Scene): CheckContext => aContext(reply, more)
+export const contextOf = ({ reply, more }: ClusterFixture): CheckContext => aContext(reply, more)
 
 /** One script answers otherwise, on all nodes or on one. */
-const answering = <Answer>(name: string, change: (answer: Answer) => object, only?: string): Scene => ({
+const answering = <Answer>(
+  name: string,
+  change: (answer: Answer) => object,
+  only?: string,
+): ClusterFixture => ({
   ...HEALTHY,
   reply: (script, node) => {
     const answer = HEALTHY.reply(script, node)
@@ -72,31 +76,31 @@ const server = (change: (answer: ServerProbe) => object, only = 'pr-42-server-2'
 const node = (change: (answer: NodeProbe) => object) => answering('check-node', change, 'pr-42-agent-1')
 const cluster = (change: (answer: ClusterProbe) => object) => answering('check-cluster', change)
 
-const silent = (name: string): Scene => ({
+const silent = (name: string): ClusterFixture => ({
   ...HEALTHY,
   reply: (script, to) =>
     script.name === name ? new Error('Connection reset by peer') : HEALTHY.reply(script, to),
 })
 /** Machines run, and none answers. */
-const SILENT: Scene = { ...HEALTHY, reply: () => new Error('Connection reset by peer') }
-const withNodes = (change: (node: ClusterNode) => ClusterNode): Scene => ({
+const SILENT: ClusterFixture = { ...HEALTHY, reply: () => new Error('Connection reset by peer') }
+const withNodes = (change: (node: ClusterNode) => ClusterNode): ClusterFixture => ({
   ...HEALTHY,
   more: { ...HEALTHY.more, nodes: async () => clusterNodes(nodes.map(change)) },
 })
-const withBalancer = (change: Partial<BalancerState>): Scene => ({
+const withBalancer = (change: Partial<BalancerState>): ClusterFixture => ({
   ...HEALTHY,
   more: { ...HEALTHY.more, balancer: async () => ({ ...balancer, ...change }) },
 })
-const refused = (call: 'nodes' | 'balancer'): Scene => ({
+const refused = (call: 'nodes' | 'balancer'): ClusterFixture => ({
   ...HEALTHY,
   more: { ...HEALTHY.more, [call]: () => Promise.reject(new Error('AWS does not answer')) },
 })
 
 interface States {
   /** Only what this check is about is broken: no other check may fail, but some may follow from it. */
-  readonly broken: Scene
+  readonly broken: ClusterFixture
   /** What it needs to know can't be found out. */
-  readonly unknown: Scene
+  readonly unknown: ClusterFixture
 }
 
 export const STATES: Readonly<Record<string, States>> = {

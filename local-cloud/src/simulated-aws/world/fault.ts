@@ -40,7 +40,7 @@ const KINDS = {
   'dies-at-launch': `a state reason (${Object.keys(LAUNCH_FAILURES).join(', ')}): the next instance is terminated with it before it runs`,
 } as const
 
-export interface Fault {
+export interface InjectedFault {
   /** `throttle:RunInstances`, `capacity:eu-west-1a/t3.large`, `never-registers`. */
   name: string
   /** How often it will still be injected. */
@@ -66,13 +66,16 @@ export function operationOf(name: string): string | undefined {
 }
 
 /** The message of a refusal: the given one, or AWS's own where the local cloud knows it. */
-export const refusalMessage = ({ name, message }: Pick<Fault, 'name' | 'message'>): string | undefined => {
+export const refusalMessage = ({
+  name,
+  message,
+}: Pick<InjectedFault, 'name' | 'message'>): string | undefined => {
   const { argument } = partsOf(name)
   return message ?? (isKnownRefusal(argument) ? REFUSALS[argument] : undefined)
 }
 
 /** Returns what is wrong with the message of a fault, or undefined. */
-export function checkFaultMessage(fault: Pick<Fault, 'name' | 'message'>): string | undefined {
+export function checkFaultMessage(fault: Pick<InjectedFault, 'name' | 'message'>): string | undefined {
   const isRefusal = partsOf(fault.name).kind === 'refuse'
   if (!isRefusal) return fault.message === undefined ? undefined : `${fault.name} takes no message`
   if (refusalMessage(fault) !== undefined) return undefined

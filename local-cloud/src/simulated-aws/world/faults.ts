@@ -2,7 +2,7 @@ import {
   type CallFault,
   checkFaultMessage,
   checkFaultName,
-  type Fault,
+  type InjectedFault,
   operationOf,
   partsOf,
   refusalMessage,
@@ -28,7 +28,7 @@ export function formatFault({ name, seed, call }: TriggeredFault): string {
 
 export interface Faults {
   /** @throws RangeError for an unknown fault or a count below 1 */
-  inject(fault: Fault): void
+  inject(fault: InjectedFault): void
   /** Injects random faults, chosen by the seed, from now on. Calls of machines are left alone. */
   injectRandom(seed: number): void
   /** Removes all pending faults, and stops the random ones. */
@@ -44,16 +44,16 @@ export interface Faults {
   nextRefusal(operation: string, call: { isDryRun: boolean }): Refusal | undefined
   /** Whether a fault of that kind may still be injected. */
   mayTrigger(kind: CallFault): boolean
-  pending(): Fault[]
+  pending(): InjectedFault[]
 }
 
 /** @param onFault is called for each injected fault */
 export function createFaults(onFault: (fault: TriggeredFault) => void = () => {}): Faults {
-  let left: (Fault & { next: () => number })[] = []
+  let left: (InjectedFault & { next: () => number })[] = []
   let randomSeed: number | undefined
   const calls = new Map<string, number>()
   /** Finds a fault that is due, and reduces its count. */
-  const take = (matches: (fault: Fault) => boolean, call?: number): Fault | undefined => {
+  const take = (matches: (fault: InjectedFault) => boolean, call?: number): InjectedFault | undefined => {
     const fault = left.find((one) => matches(one) && (one.seed === undefined || one.next() < 0.5))
     if (!fault) return undefined
     fault.count -= 1
@@ -87,7 +87,7 @@ export function createFaults(onFault: (fault: TriggeredFault) => void = () => {}
       return random
     },
     nextRefusal(operation, { isDryRun }) {
-      const codeOf = ({ name }: Fault) => partsOf(name).argument.split('/')[1] ?? ''
+      const codeOf = ({ name }: InjectedFault) => partsOf(name).argument.split('/')[1] ?? ''
       const fault = take(
         (one) =>
           partsOf(one.name).kind === 'refuse' &&
@@ -107,7 +107,7 @@ export function createFaults(onFault: (fault: TriggeredFault) => void = () => {}
   }
 }
 
-function checkFault({ name, count, message }: Fault): void {
+function checkFault({ name, count, message }: InjectedFault): void {
   const problem = checkFaultName(name) ?? checkFaultMessage({ name, message })
   if (problem !== undefined) throw new RangeError(problem)
   if (!Number.isInteger(count) || count < 1) throw new RangeError(`count is ${count}; it must be 1 or more`)

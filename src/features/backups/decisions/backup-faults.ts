@@ -1,4 +1,4 @@
-import type { Fault, Settings } from '../../../decisions/settings/settings.ts'
+import type { InputError, Settings } from '../../../decisions/settings/settings.ts'
 import { chosenMachines } from '../../../decisions/settings/topology.ts'
 import { parseS3Url } from '../../../decisions/values/s3-url.ts'
 import { compact } from '../../../runtime/compact.ts'
@@ -11,7 +11,7 @@ const NEEDS = {
 } as const
 
 /** Rules for backups and restores. `settings` must include those that the cluster has stored. */
-export function backupFaults(settings: Partial<Settings>): Fault[] {
+export function backupFaults(settings: Partial<Settings>): InputError[] {
   const alone = Object.entries(NEEDS)
     .filter(([input, other]) => settings[input as keyof typeof NEEDS] && !settings[other])
     .map(([input, other]) => ({ input, message: `has no effect without ${other}` }))
@@ -31,7 +31,7 @@ export function backupFaults(settings: Partial<Settings>): Fault[] {
   ])
 }
 
-function isolationFaults(settings: Partial<Settings>, isOwn: boolean): Fault[] {
+function isolationFaults(settings: Partial<Settings>, isOwn: boolean): InputError[] {
   const conflicts = {
     machines: isOwn,
     agents: settings.agents,

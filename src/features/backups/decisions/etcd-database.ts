@@ -2,7 +2,7 @@
 export type ReadAt = (position: number, length: number) => Buffer
 
 /** One write to etcd. A deletion has no value. */
-export interface Write {
+export interface EtcdWrite {
   readonly revision: number
   readonly key: string
   readonly value: Buffer | undefined
@@ -18,7 +18,7 @@ export const isDatabase = (start: Buffer): boolean =>
   start.length >= 20 && start.readUInt32LE(HEADER) === MAGIC
 
 /** All writes that a snapshot has, the oldest first. @throws RangeError if its pages are damaged */
-export function* readWrites(read: ReadAt): Generator<Write> {
+export function* readWrites(read: ReadAt): Generator<EtcdWrite> {
   // Of the two meta pages, a snapshot has the newer one first (bbolt, Tx.WriteTo).
   const meta = read(HEADER, 64)
   const size = meta.readUInt32LE(8)

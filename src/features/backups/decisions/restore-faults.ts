@@ -8,7 +8,7 @@ import { readAgentToken, readAuthorities } from './backup-secrets.ts'
 import type { SnapshotContent } from './snapshot-content.ts'
 
 /** A snapshot whose checksum is right. */
-export interface Snapshot {
+export interface BackupSnapshot {
   /** Its URL in S3, or its path. */
   readonly place: string
   /** Milliseconds since the epoch. */
@@ -22,7 +22,7 @@ export interface Snapshot {
 
 /** All reasons not to restore a snapshot, each with what to do. `maxAge` is in seconds. */
 export function restoreFaults(
-  snapshot: Snapshot,
+  snapshot: BackupSnapshot,
   token: string,
   chosen: Partial<Settings>,
   { now, maxAge }: { now: number; maxAge: number | undefined },
@@ -37,7 +37,7 @@ export function restoreFaults(
   ])
 }
 
-function recordFaults({ record, sha256, content }: Snapshot): string[] {
+function recordFaults({ record, sha256, content }: BackupSnapshot): string[] {
   if (!record) return []
   if (record.sha256 !== sha256)
     return ['it does not match the .json record stored next to it. Choose another backup']
@@ -91,7 +91,7 @@ function settingFaults(
 
 /** A checked snapshot that is still to be restored. */
 export interface Restore {
-  readonly snapshot: Snapshot
+  readonly snapshot: BackupSnapshot
   readonly token: string
   /** Milliseconds since the epoch. */
   readonly startedAt: number

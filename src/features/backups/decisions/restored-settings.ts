@@ -5,7 +5,7 @@ import { defaults } from '../../../decisions/settings/spec.ts'
 import { chosenMachines } from '../../../decisions/settings/topology.ts'
 import { withoutBucket } from '../../../decisions/settings/without-bucket.ts'
 import type { BackupSecrets } from './backup-secrets.ts'
-import type { Snapshot } from './restore-faults.ts'
+import type { BackupSnapshot } from './restore-faults.ts'
 
 const OF_CONTROL_PLANE: readonly InputName[] = [
   'servers',
@@ -41,7 +41,7 @@ const OF_WORKLOADS: readonly InputName[] = [
  * @param target the name of the new cluster, and the stored settings of a lost one that it replaces
  */
 export function restoredSettings(
-  { place, content, record }: Pick<Snapshot, 'place' | 'content' | 'record'>,
+  { place, content, record }: Pick<BackupSnapshot, 'place' | 'content' | 'record'>,
   { settings, registries }: Omit<BackupSecrets, 'token'>,
   chosen: Partial<Settings>,
   target: { name: string; lost: KnownSettings },

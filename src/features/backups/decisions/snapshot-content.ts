@@ -3,7 +3,7 @@ import * as z from 'zod'
 import { compareVersions } from '../../../decisions/values/compare-versions.ts'
 import { parseJson } from '../../../runtime/parse-json.ts'
 import type { Kinds } from './backup-record.ts'
-import { bytesFields, type Write } from './etcd-database.ts'
+import { bytesFields, type EtcdWrite } from './etcd-database.ts'
 
 /** What a snapshot says about its cluster. */
 export interface SnapshotContent {
@@ -21,7 +21,10 @@ const NODES = '/registry/minions/'
 const BOOTSTRAP = '/bootstrap/'
 
 /** @param until the revision to look at; default is the last one */
-export function snapshotContent(writes: Iterable<Write>, until = Number.POSITIVE_INFINITY): SnapshotContent {
+export function snapshotContent(
+  writes: Iterable<EtcdWrite>,
+  until = Number.POSITIVE_INFINITY,
+): SnapshotContent {
   const objects = new Map<string, { hash: string; text: string; isServer: boolean }>()
   let revision = 0
   for (const { key, value, revision: at } of writes) {

@@ -1,4 +1,4 @@
-import { allow, type Condition } from '../../../decisions/permissions/permission.ts'
+import { allow, type IamCondition } from '../../../decisions/permissions/permission.ts'
 import type { SimulatedRequest } from '../../../decisions/permissions/simulation.ts'
 import { mergeSettings } from '../../../decisions/rke2/rke2-settings.ts'
 import type { ClusterSpec } from '../../../decisions/settings/spec.ts'
@@ -38,7 +38,7 @@ const resourcesOf = ({ bucket, folder }: Destination, partition: string) => {
 
 /** A bucket's KMS key is not known in advance. The key's own policy decides too, and S3 uses it only for objects that the caller may read or write. */
 export const ANY_KEY = 'kms:*:*:key/*'
-export const VIA_S3: Condition = { StringLike: { 'kms:ViaService': 's3.*' } }
+export const VIA_S3: IamCondition = { StringLike: { 'kms:ViaService': 's3.*' } }
 
 /** What RKE2 and backups need on the servers’ role to keep snapshots in a bucket, also with its own KMS key. */
 export function snapshotStatements(destination: Destination, partition: string): object[] {

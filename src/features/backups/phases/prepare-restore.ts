@@ -17,7 +17,7 @@ import { readTextFile } from '../../../runtime/read-text-file.ts'
 import { backupFaults } from '../decisions/backup-faults.ts'
 import { countObjects } from '../decisions/backup-record.ts'
 import { BACKUP_KEY, type BackupSecrets } from '../decisions/backup-secrets.ts'
-import { restoreFaults, type Snapshot } from '../decisions/restore-faults.ts'
+import { type BackupSnapshot, restoreFaults } from '../decisions/restore-faults.ts'
 import { restoredSettings } from '../decisions/restored-settings.ts'
 import { unsealRecord } from './backup-key.ts'
 import { cannotRestore, readSnapshot } from './read-snapshot.ts'
@@ -100,7 +100,7 @@ async function findEarlier(context: Context, source: string) {
   return { place, isolate: kept.isolate, isComplete, lost: kept }
 }
 
-async function findSecrets(context: Context, { place, record }: Snapshot): Promise<BackupSecrets> {
+async function findSecrets(context: Context, { place, record }: BackupSnapshot): Promise<BackupSecrets> {
   const file = context.spec.restoreTokenFile
   const own = record && (await unsealRecord(context, record))
   if (file) return { settings: '{}', registries: '', ...own, token: readToken(file) }

@@ -15,11 +15,11 @@ import {
   type StoredFile,
   takenAt,
 } from '../decisions/backup-record.ts'
-import type { Snapshot } from '../decisions/restore-faults.ts'
+import type { BackupSnapshot } from '../decisions/restore-faults.ts'
 import { inspectSnapshot } from './snapshot-file.ts'
 
 /** A snapshot file, whose `key` is a URL or a path. */
-type Found = StoredFile & { readonly hasRecord: boolean }
+type FoundSnapshot = StoredFile & { readonly hasRecord: boolean }
 
 export const cannotRestore = (place: string, faults: readonly string[], hint = ''): UserError =>
   new UserError(`restore-from: ${place} can’t be restored: ${faults.join('\n  and ')}`, {
@@ -28,7 +28,7 @@ export const cannotRestore = (place: string, faults: readonly string[], hint = '
   })
 
 /** Finds the snapshot that `restore-from` means, and reads all of it. @throws UserError if there is none, or it is damaged */
-export async function readSnapshot(context: Context, source: string): Promise<Snapshot> {
+export async function readSnapshot(context: Context, source: string): Promise<BackupSnapshot> {
   const location = parseS3Url(source)
   const found = await (location ? findInS3(context, location) : findFile(resolve(source)))
   const place = found.key
@@ -67,7 +67,7 @@ async function read<T>(
   }
 }
 
-async function findFile(path: string): Promise<Found> {
+async function findFile(path: string): Promise<FoundSnapshot> {
   const [file, record] = await Promise.all(
     [path, recordOf(path)].map((one) => stat(one).catch(() => undefined)),
   )
@@ -80,7 +80,7 @@ async function findFile(path: string): Promise<Found> {
   return { key: path, modifiedAt: file.mtimeMs, bytes: file.size, hasRecord: record !== undefined }
 }
 
-async function findInS3(context: Context, location: S3Location): Promise<Found> {
+async function findInS3(context: Context, location: S3Location): Promise<FoundSnapshot> {
   const { bucket, key } = location
   const beside = await listObjects(context, { bucket, key: key.replace(/\.db$/, '') })
   const named = beside.files.find((file) => file.key === key)

@@ -32,7 +32,7 @@ import { nodesAre } from '../../../runtime/events.ts'
 import { thisStep } from '../../../runtime/next-step.ts'
 import { waitFor } from '../../../runtime/wait-for.ts'
 import { readAgentToken } from '../decisions/backup-secrets.ts'
-import type { Restore, Snapshot } from '../decisions/restore-faults.ts'
+import type { BackupSnapshot, Restore } from '../decisions/restore-faults.ts'
 import { adoptRestored, fetchSnapshot } from '../platform/restore-scripts.ts'
 
 /** Starts the first server with the data of a snapshot. An isolated cluster is closed before any of that data is in use. */
@@ -111,7 +111,7 @@ async function isolateCluster(context: Context): Promise<void> {
 const URL_SECONDS = 900
 
 /** Gets a snapshot onto a server, unless it is there. */
-async function sendSnapshot(context: Context, snapshot: Snapshot, server: ClusterNode): Promise<void> {
+async function sendSnapshot(context: Context, snapshot: BackupSnapshot, server: ClusterNode): Promise<void> {
   const { runner, log } = context
   const { place, sha256 } = snapshot
   const [found] = answersOf(await runner.run(fetchSnapshot(sha256), [server]))

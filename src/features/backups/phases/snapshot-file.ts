@@ -6,10 +6,10 @@ import { join } from 'node:path'
 import { pipeline } from 'node:stream/promises'
 import { createInflateRaw } from 'node:zlib'
 import { isDatabase, type ReadAt, readWrites } from '../decisions/etcd-database.ts'
-import type { Snapshot } from '../decisions/restore-faults.ts'
+import type { BackupSnapshot } from '../decisions/restore-faults.ts'
 import { snapshotContent } from '../decisions/snapshot-content.ts'
 
-export type Inspected = Pick<Snapshot, 'sha256' | 'content'> | { fault: string }
+export type InspectedSnapshot = Pick<BackupSnapshot, 'sha256' | 'content'> | { fault: string }
 
 const CHECKSUM = 32
 const BLOCK = 1 << 20
@@ -19,7 +19,7 @@ export async function inspectSnapshot(
   stream: AsyncIterable<Buffer>,
   revision?: number,
   mayBeZip = true,
-): Promise<Inspected> {
+): Promise<InspectedSnapshot> {
   const path = join(tmpdir(), `rke2-action-${randomUUID()}`)
   const file = await open(path, 'wx+', 0o600)
   try {
@@ -36,7 +36,7 @@ async function inspectFile(
   file: FileHandle,
   revision: number | undefined,
   mayBeZip: boolean,
-): Promise<Inspected> {
+): Promise<InspectedSnapshot> {
   const { size } = await file.stat()
   const read: ReadAt = (position, length) => {
     const buffer = Buffer.allocUnsafe(Math.min(length, size))
@@ -68,7 +68,11 @@ function* blocks(read: ReadAt, start: number, end: number): Generator<Buffer> {
 }
 
 /** RKE2's ZIP file has one deflated file, after a header with the lengths of two more fields (ZIP specification, 4.3.7). */
-async function inspectZip(read: ReadAt, size: number, revision: number | undefined): Promise<Inspected> {
+async function inspectZip(
+  read: ReadAt,
+  size: number,
+  revision: number | undefined,
+): Promise<InspectedSnapshot> {
   const damaged = { fault: 'it is a truncated or corrupt ZIP file' }
   const header = read(0, 30)
   if (read(size - 22, 4).toString('hex') !== '504b0506') return damaged

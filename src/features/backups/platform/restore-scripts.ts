@@ -2,7 +2,7 @@ import { gzipSync } from 'node:zlib'
 import * as z from 'zod'
 import { defineScript, pythonFunction, STOP_SECONDS } from '../../../platform/nodes/define-script.ts'
 import { type Configured, configuredSettings, type NodeIdentity } from '../../../platform/nodes/scripts.ts'
-import type { Snapshot } from '../decisions/restore-faults.ts'
+import type { BackupSnapshot } from '../decisions/restore-faults.ts'
 import { SNAPSHOT_SECONDS } from './backup-scripts.ts'
 import adoptBody from './scripts/adopt-restored.sh'
 import fetchProgram from './scripts/fetch-snapshot.py'
@@ -40,7 +40,7 @@ export const restoreSnapshot = (options: Configured & { node: NodeIdentity; sha2
 /** Records what the restored etcd has, and removes the Nodes of the original. `startedAt` is in milliseconds since the epoch. */
 export function adoptRestored(
   nodeName: string,
-  { place, takenAt, content, record }: Snapshot,
+  { place, takenAt, content, record }: BackupSnapshot,
   startedAt: number,
 ) {
   const { revision, kinds } = record ?? content
@@ -79,7 +79,7 @@ const comparison = z.object({
   missing: z.array(z.string()),
   secretsFault: z.string(),
 })
-export type Comparison = z.output<typeof comparison>
+export type RestoreComparison = z.output<typeof comparison>
 
 /** Compares the restored objects with the list. Null on a server that did not restore them. */
 export const compareRestored = (now: number) =>

@@ -16,7 +16,7 @@ import {
   type Verdict,
   warn,
 } from '../../../verify/checks/verdict/check.ts'
-import { type Comparison, compareRestored, digestObjects } from '../platform/restore-scripts.ts'
+import { compareRestored, digestObjects, type RestoreComparison } from '../platform/restore-scripts.ts'
 
 /**
  * This check is added to every verification of a restored cluster, and runs nowhere else.
@@ -64,7 +64,7 @@ export const ifWithoutPods = (check: Check): Check =>
   check.worksIsolated ? check : { ...check, run: async () => ISOLATED, runKnowing: async () => ISOLATED }
 
 /** @param digests each server's digest of all objects */
-export function evaluateRestore(found: Comparison, digests: readonly string[]): Verdict {
+export function evaluateRestore(found: RestoreComparison, digests: readonly string[]): Verdict {
   const age = Math.max(0, found.startedAt - found.takenAt) / 1000
   const seconds = (found.endedAt - found.startedAt) / 1000
   const figures = [
@@ -100,10 +100,10 @@ export function evaluateRestore(found: Comparison, digests: readonly string[]): 
     : pass(detail, more)
 }
 
-const describeKind = ({ kind, count, restored, same, hash }: Comparison['kinds'][number]) =>
+const describeKind = ({ kind, count, restored, same, hash }: RestoreComparison['kinds'][number]) =>
   `${kind}: ${restored} of ${count} restored, ${same ? `same hash ${hash}` : 'different hash'}`
 
-function evidenceOf(found: Comparison): string[] {
+function evidenceOf(found: RestoreComparison): string[] {
   const { place, takenAt, hasList, kinds, kindCount, replaced, missing, volumes } = found
   return [
     `${place}, taken ${new Date(takenAt).toISOString()}`,

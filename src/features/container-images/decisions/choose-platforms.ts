@@ -4,7 +4,7 @@ import type { LoadedImage } from './loaded-images.ts'
 type Build = Pick<LoadedImage, 'name' | 'platform'>
 
 /** A name that has no build for some of the nodes. */
-export interface Mismatch {
+export interface PlatformMismatch {
   readonly text: string
   /** No node can run the image. */
   readonly isTotal: boolean
@@ -12,7 +12,7 @@ export interface Mismatch {
 }
 
 /** @param platforms the distinct platforms of the nodes */
-export function findMismatches(images: readonly Build[], platforms: readonly string[]): Mismatch[] {
+export function findMismatches(images: readonly Build[], platforms: readonly string[]): PlatformMismatch[] {
   return [...new Set(images.map(({ name }) => name))].flatMap((name) => {
     const built = [...new Set(images.filter((image) => image.name === name).map(({ platform }) => platform))]
     const lacking = platforms.filter((platform) => !built.includes(platform))

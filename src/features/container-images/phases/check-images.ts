@@ -6,7 +6,7 @@ import { listObjects } from '../../../platform/aws/s3.ts'
 import { sourceFor } from '../../../platform/machines/find-machines.ts'
 import { allOf } from '../../../runtime/all-of.ts'
 import { throwAll, UserError } from '../../../runtime/errors.ts'
-import { findMismatches, type Mismatch } from '../decisions/choose-platforms.ts'
+import { findMismatches, type PlatformMismatch } from '../decisions/choose-platforms.ts'
 import { archiveFolder } from '../decisions/loaded-images.ts'
 import { findImageSources, type ImageSource } from '../platform/image-sources.ts'
 
@@ -54,7 +54,7 @@ async function assertBucketExists(context: Context): Promise<void> {
 }
 
 /** @throws UserError for each image that no node can run */
-export const assertRunnable = (mismatches: readonly Mismatch[]): void =>
+export const assertRunnable = (mismatches: readonly PlatformMismatch[]): void =>
   throwAll(
     mismatches
       .filter(({ isTotal }) => isTotal)

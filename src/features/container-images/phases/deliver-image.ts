@@ -20,14 +20,14 @@ import { reportProgress } from './report-progress.ts'
 // The three ways by which nodes get an image. Each returns the nodes that have failed.
 
 /** Why a node lacks an image. */
-export interface Failure {
+export interface DeliveryFailure {
   readonly node: NodeAddress
   readonly fault: NonNullable<LoadAnswer['fault']>
   readonly detail: string
 }
 
-const failuresOf = (outcomes: readonly Outcome<LoadAnswer>[]): Failure[] =>
-  outcomes.flatMap((outcome): Failure[] => {
+const failuresOf = (outcomes: readonly Outcome<LoadAnswer>[]): DeliveryFailure[] =>
+  outcomes.flatMap((outcome): DeliveryFailure[] => {
     const { node } = outcome
     const { fault, detail } = outcome.ok
       ? outcome.answer
@@ -69,7 +69,7 @@ export async function downloadImage(
   context: Context,
   image: NamedImage,
   { archive, nodes }: { archive: S3Location; nodes: readonly NodeAddress[] },
-): Promise<Failure[]> {
+): Promise<DeliveryFailure[]> {
   const { runner, spec } = context
   const name = names.imageUrl(spec.clusterName)
   try {
@@ -92,14 +92,14 @@ export async function sendImage(
   context: Context,
   image: NamedImage,
   { packed, nodes, why }: { packed: Packed; nodes: readonly NodeAddress[]; why: string },
-): Promise<Failure[]> {
+): Promise<DeliveryFailure[]> {
   const groups = batches(nodes, SESSIONS)
   const minutes = Math.ceil((groups.length * packed.bytes) / SESSION_RATE / 60)
   warnOfFallback(context, 'images go through the tunnel, which is much slower than S3', why)
   context.log.info(
     `${describeImage(image)} (${formatMegabytes(packed.bytes)}) goes through the tunnel to ${pluralize(nodes.length, 'node')}, which takes up to ${pluralize(minutes, 'minute')}`,
   )
-  const failures: Failure[] = []
+  const failures: DeliveryFailure[] = []
   const progress = reportProgress(context, `sending ${describeImage(image)}`, packed.bytes * nodes.length)
   let sent = 0
   async function* read() {

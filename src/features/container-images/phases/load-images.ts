@@ -9,7 +9,7 @@ import { choosePlatforms, findConflicts, findMismatches } from '../decisions/cho
 import { describeImage, groupById, type LoadedImage, withImages } from '../decisions/loaded-images.ts'
 import type { ImageSource, LocalImage } from '../platform/image-sources.ts'
 import { assertRunnable } from './check-images.ts'
-import type { Failure } from './deliver-image.ts'
+import type { DeliveryFailure } from './deliver-image.ts'
 import { type Spread, spreadImage } from './spread-image.ts'
 import { readImages, storeImages } from './store-images.ts'
 import { surveyImages } from './survey-images.ts'
@@ -120,7 +120,7 @@ const EXPLANATIONS = {
   broken: () => ['a layer in its archive is corrupt', `Build or save the image again, then ${again()}.`],
   transfer: () => ['the archive did not arrive', `On a machine that has the image, ${again()}.`],
   import: () => ['containerd did not import it', `For the logs of the node, run ${step('node-logs')}.`],
-} satisfies Record<Failure['fault'], () => [cause: string, hint: string]>
+} satisfies Record<DeliveryFailure['fault'], () => [cause: string, hint: string]>
 
 /** One error for each cause. */
 const explainFailures = ({ image, failures }: Spread): UserError[] =>

@@ -7,19 +7,19 @@ import { formatNames } from '../../../runtime/name-ranges.ts'
 import { pluralize } from '../../../runtime/pluralize.ts'
 import { describeImage, type NamedImage } from '../decisions/loaded-images.ts'
 import type { LocalImage } from '../platform/image-sources.ts'
-import { downloadImage, type Failure, nameImage, sendImage } from './deliver-image.ts'
-import type { Survey } from './survey-images.ts'
+import { type DeliveryFailure, downloadImage, nameImage, sendImage } from './deliver-image.ts'
+import type { ImageInspection } from './survey-images.ts'
 import type { createUploader } from './upload-image.ts'
 
 export interface Spread {
   readonly image: NamedImage
-  readonly failures: readonly Failure[]
+  readonly failures: readonly DeliveryFailure[]
   /** The archive, if this run uploaded it. */
   readonly stored: { readonly archive: S3Location; readonly bytes: number } | undefined
 }
 
 const notArrived = (nodes: readonly NodeAddress[], detail: string) =>
-  nodes.map((node): Failure => ({ node, fault: 'transfer', detail }))
+  nodes.map((node): DeliveryFailure => ({ node, fault: 'transfer', detail }))
 
 /**
  * Brings an image to the nodes that lack it. If a transfer fails, the next method is tried: the archive that is in S3, a new
@@ -29,7 +29,7 @@ const notArrived = (nodes: readonly NodeAddress[], detail: string) =>
 export async function spreadImage(
   context: Context,
   image: NamedImage,
-  survey: Survey,
+  survey: ImageInspection,
   local?: { source: LocalImage; upload: ReturnType<typeof createUploader> },
 ): Promise<Spread> {
   const { log } = context
@@ -42,7 +42,7 @@ export async function spreadImage(
       'the cluster has no archive of the image, because the image came through the tunnel or with a saved cluster',
     ),
   ]
-  const attempt = async (way: (nodes: NodeAddress[], why: string) => Promise<Failure[]>) => {
+  const attempt = async (way: (nodes: NodeAddress[], why: string) => Promise<DeliveryFailure[]>) => {
     const waiting = failures.filter(({ fault }) => fault === 'transfer')
     if (!waiting[0]) return
     const left = await way(

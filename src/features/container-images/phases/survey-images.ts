@@ -7,7 +7,7 @@ import type { NamedImage } from '../decisions/loaded-images.ts'
 import { findImages, type ImageState } from '../platform/image-scripts.ts'
 
 /** Which images the nodes have. */
-export interface Survey {
+export interface ImageInspection {
   /** The distinct platforms of the nodes that answered. */
   readonly platforms: readonly string[]
   /** The nodes that did not answer, with the reason. */
@@ -24,7 +24,7 @@ export async function surveyImages(
   { runner }: Context,
   nodes: readonly ClusterNode[],
   images: readonly NamedImage[],
-): Promise<Survey> {
+): Promise<ImageInspection> {
   const running = nodes.filter(({ state }) => state === 'running')
   const silent = new Map(
     nodes.flatMap(({ name, state }) => (state === 'running' ? [] : [[name, `the machine is ${state}`]])),

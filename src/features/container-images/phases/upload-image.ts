@@ -15,14 +15,18 @@ import type { LocalImage } from '../platform/image-sources.ts'
 import { reportProgress } from './report-progress.ts'
 
 /** `refused` says why S3 can't be used. */
-type Upload = { readonly archive: S3Location } | { readonly refused: string }
+type ImageUpload = { readonly archive: S3Location } | { readonly refused: string }
 
 /** @param expected the images that will probably be uploaded too */
-type Uploader = (context: Context, image: LocalImage, expected?: readonly LocalImage[]) => Promise<Upload>
+type Uploader = (
+  context: Context,
+  image: LocalImage,
+  expected?: readonly LocalImage[],
+) => Promise<ImageUpload>
 
 /** A function that uploads each image once, however often it is asked. It must be called for one image after another. */
 export function createUploader(): Uploader {
-  const uploads = new Map<string, Upload>()
+  const uploads = new Map<string, ImageUpload>()
   /** The archives that are listed, but not uploaded yet, by the id of their image. */
   const planned = new Map<string, S3Location>()
   let place: Awaited<ReturnType<typeof chooseFolder>> | undefined
@@ -89,7 +93,7 @@ async function uploadImage(
   context: Context,
   { folder, archive }: { folder: S3Location; archive: S3Location },
   image: LocalImage,
-): Promise<Upload> {
+): Promise<ImageUpload> {
   const { log } = context
   const what = `uploading ${shortImageName(image.name)}`
   log.info(`${what} (${formatMegabytes(image.bytes)}) to ${s3Url(folder)}`, DETAIL)

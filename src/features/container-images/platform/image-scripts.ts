@@ -26,13 +26,13 @@ const loadAnswer = z.object({
 export type LoadAnswer = z.output<typeof loadAnswer>
 
 /** A presigned URL in a parameter, with the name of the file that it must end in; or a port that receives gzip. */
-type Source = { URL_PARAMETER: string; FILE: string } | { PORT: string }
+type ArchiveSource = { URL_PARAMETER: string; FILE: string } | { PORT: string }
 
 // Bytes a second: a fraction of what a slow disk and a port session do.
 const SLOWEST = { disk: 1e6, session: 1e5 }
 
 /** Imports an image, names and pins it, and removes the build that it replaces. Without a source, the import is skipped. */
-export const loadImage = ({ id, names, bytes, unpackedBytes = bytes }: NamedImage, source?: Source) =>
+export const loadImage = ({ id, names, bytes, unpackedBytes = bytes }: NamedImage, source?: ArchiveSource) =>
   defineScript({
     name: 'load-image',
     body: `${pythonFunction('load_image', loadProgram)}${loadBody}`,

@@ -31,13 +31,13 @@ export interface ImageSource {
   close(): void
 }
 
-interface Run {
+interface ToolRun {
   readonly log: Log
   readonly signal: AbortSignal
 }
 
 /** Finds the images in Docker or Podman, and reads the index of each archive. @throws UserError for each image that is missing or broken */
-export const findImageSources = (items: readonly string[], run: Run): Promise<ImageSource[]> =>
+export const findImageSources = (items: readonly string[], run: ToolRun): Promise<ImageSource[]> =>
   allOf([...new Set(items)].map((item) => findSource(item, run)))
 
 /** Whether there is such a file, or such an image in Docker or Podman. */
@@ -45,7 +45,7 @@ export const hasImageSource = async (item: string, signal: AbortSignal): Promise
   existsSync(item) || (!isArchivePath(item) && (await inspectImage(item, signal).then(Boolean, () => false)))
 
 /** A word such as `result` may be an image or a file. The image wins. */
-async function findSource(item: string, run: Run): Promise<ImageSource> {
+async function findSource(item: string, run: ToolRun): Promise<ImageSource> {
   if (isArchivePath(item) || !fullImageName(item)) return await fromArchive(item, run)
   return await fromEngine(item, run).catch((error: unknown) => {
     if (run.signal.aborted || !isFile(item)) throw error
@@ -56,7 +56,7 @@ async function findSource(item: string, run: Run): Promise<ImageSource> {
 const toLocalImages = (file: number, image: ArchivedImage, names: readonly string[]): LocalImage[] =>
   names.map((name) => ({ name, platform: image.platform, id: image.id, ...packImage(file, image) }))
 
-async function fromArchive(path: string, { log, signal }: Run): Promise<ImageSource> {
+async function fromArchive(path: string, { log, signal }: ToolRun): Promise<ImageSource> {
   let file: number | undefined
   const close = () => {
     if (file !== undefined) closeSync(file)
@@ -107,7 +107,7 @@ const explainBroken = (error: unknown, what: string): unknown =>
       })
     : error
 
-async function fromEngine(typed: string, { log, signal }: Run): Promise<ImageSource> {
+async function fromEngine(typed: string, { log, signal }: ToolRun): Promise<ImageSource> {
   // Without a tag, docker save takes all tags.
   const reference = hasTag(typed) ? typed : `${typed}:latest`
   const { engine, platform } = await inspectImage(reference, signal)

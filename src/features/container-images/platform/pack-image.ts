@@ -3,7 +3,7 @@ import { promisify } from 'node:util'
 import { UserError } from '../../../runtime/errors.ts'
 import { stagingName } from '../decisions/loaded-images.ts'
 import type { ArchivedImage } from './read-archive.ts'
-import { END, headerOf, type Member, padding } from './tar.ts'
+import { END, headerOf, padding, type TarMember } from './tar.ts'
 import { unpackedBytes } from './unpacked-size.ts'
 
 /** An archive that is put together while it is read. */
@@ -29,7 +29,7 @@ export function packImage(file: number, { id, config, layers }: ArchivedImage): 
   }))
   const [Config, ...Layers] = files.map(({ name }) => name)
   const manifest = Buffer.from(JSON.stringify([{ Config, RepoTags: [stagingName(id)], Layers }]))
-  const parts: (Buffer | Member)[] = [
+  const parts: (Buffer | TarMember)[] = [
     ...[headerOf('manifest.json', manifest.length), manifest, padding(manifest.length)],
     ...files.flatMap(({ name, member }) => [headerOf(name, member.size), member, padding(member.size)]),
     END,

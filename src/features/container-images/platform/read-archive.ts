@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto'
 import { posix } from 'node:path'
 import * as z from 'zod'
 import { parseJson } from '../../../runtime/parse-json.ts'
-import { BrokenArchive, listMembers, type Member, readMember } from './tar.ts'
+import { BrokenArchive, listMembers, readMember, type TarMember } from './tar.ts'
 
 /** One platform of an image in an archive. */
 export interface ArchivedImage {
@@ -14,8 +14,8 @@ export interface ArchivedImage {
   readonly platform: string
   /** The digest of its configuration. That is its ID in Kubernetes, but not in Docker's containerd store (moby/moby#44833). */
   readonly id: string
-  readonly config: Member
-  readonly layers: readonly Member[]
+  readonly config: TarMember
+  readonly layers: readonly TarMember[]
 }
 
 const descriptor = z.object({ digest: z.string(), annotations: z.record(z.string(), z.string()).nullish() })

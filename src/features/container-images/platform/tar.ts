@@ -2,7 +2,7 @@ import { fstatSync, readSync } from 'node:fs'
 import { posix } from 'node:path'
 
 /** Where a file's content is in an archive, in bytes. */
-export interface Member {
+export interface TarMember {
   readonly start: number
   readonly size: number
 }
@@ -20,7 +20,7 @@ export const padding = (size: number): Buffer => Buffer.alloc(-size & (BLOCK - 1
 export const END = Buffer.alloc(2 * BLOCK)
 
 /** Reads a small member. @throws BrokenArchive */
-export function readMember(file: number, { start, size }: Member): Buffer {
+export function readMember(file: number, { start, size }: TarMember): Buffer {
   if (size > LARGEST_TEXT) throw new BrokenArchive(`it has ${size} bytes where a short text is expected`)
   const bytes = Buffer.alloc(size)
   if (readSync(file, bytes, 0, size, start) < size) throw new BrokenArchive('it is truncated')
@@ -44,8 +44,8 @@ const sizeOf = (header: Buffer) =>
  * The files of a tar archive by their paths, with links resolved. Reads only the headers.
  * @throws BrokenArchive
  */
-export function listMembers(file: number): Map<string, Member> {
-  const members = new Map<string, Member>()
+export function listMembers(file: number): Map<string, TarMember> {
+  const members = new Map<string, TarMember>()
   const links = new Map<string, string>()
   for (const { type, path, target, member } of readEntries(file)) {
     if (type === '0') members.set(path, member)

@@ -1,7 +1,7 @@
 import { readRegistries } from '../../../decisions/rke2/registries.ts'
 import { nodeGroups } from '../../../decisions/settings/agent-groups.ts'
 import { setupScript } from '../../../decisions/settings/node-setup.ts'
-import type { Fault, Settings } from '../../../decisions/settings/settings.ts'
+import type { InputError, Settings } from '../../../decisions/settings/settings.ts'
 import { commandLines, scriptFaults } from '../../../decisions/settings/setup-faults.ts'
 import type { ClusterSpec } from '../../../decisions/settings/spec.ts'
 import { contains } from '../../../decisions/values/cidr.ts'
@@ -18,7 +18,7 @@ export const cloudInput = {
     ),
 }
 
-type Values = Readonly<Record<string, unknown>>
+type LocalValues = Readonly<Record<string, unknown>>
 
 /** Defaults, as a user would type them, that fit a runner with 2 cores and 8 GB. Its kernel may lack WireGuard. */
 const LOCAL_DEFAULTS = { servers: '1', agents: '0', profile: 'local', wireguard: 'false' } as const
@@ -38,7 +38,7 @@ export function localDefaults(isSet: (input: string) => boolean): Record<string,
 const NEEDS_ARCHIVES = ['snapshotter', 'runtime-image', 'container-runtime-endpoint', 'embedded-registry']
 
 /** The settings with which nodes can't share one installation of RKE2. */
-export const preinstallFaults = (spec: ClusterSpec): Fault[] =>
+export const preinstallFaults = (spec: ClusterSpec): InputError[] =>
   Object.entries({
     'rke2-config': spec.rke2Config,
     'rke2-server-config': spec.rke2ServerConfig,
@@ -102,7 +102,7 @@ const REFUSED: Refusals = {
 }
 
 /** The inputs that make no sense with `cloud: local`. @param given what the user has set, also in `config`, not validated */
-export const localFaults = (given: Values, { isEmpty }: { isEmpty: boolean }): Fault[] =>
+export const localFaults = (given: LocalValues, { isEmpty }: { isEmpty: boolean }): InputError[] =>
   compact([
     ...Object.entries({ ...REFUSED, ...(isEmpty && REFUSED_AT_START) }).flatMap(([why, rules]) =>
       rules.flatMap((rule) => {
@@ -151,7 +151,7 @@ const PARTLY_DIFFERENT: Readonly<Record<string, string>> = {
   expose: 'also `8080:80`, which AWS refuses',
 }
 
-const groupFaults = (groups: unknown): Fault[] =>
+const groupFaults = (groups: unknown): InputError[] =>
   (nodeGroups.safeParse(groups).data ?? []).flatMap((group) =>
     MACHINE_KEYS.filter((key) => key in group).map((key) => ({
       input: 'node-groups',
@@ -163,7 +163,7 @@ const INSTALLS = /^(?:sudo +|\w+=\S+ +)*(apt-get|apt|dnf|yum|zypper) (?:.* )?ins
 // With a condition or an alternative, the script may be meant for both clouds.
 const BRANCHES = /^\s*(if|case|\[+|test|command|which|set \+e)(\s|$)|\|\|/
 
-const packageFaults = (given: Values): Fault[] =>
+const packageFaults = (given: LocalValues): InputError[] =>
   scriptFaults(
     {
       'node-setup': setupScript.safeParse(given['node-setup']).data ?? '',

@@ -114,7 +114,7 @@ export const currentImage = (
       image.expiresAt - now >= lifetime * 500,
   )
 
-interface Surroundings {
+interface ImageEnvironment {
   /** All baked images of the region. */
   readonly images: readonly BakedImage[]
   /** The image of each existing machine. */
@@ -124,7 +124,7 @@ interface Surroundings {
 }
 
 /** An image is deleted once nothing needs it: no machine, and no run that may be launching one. */
-export function decideImage(image: BakedImage, { images, inUse, now }: Surroundings): ImageDecision {
+export function decideImage(image: BakedImage, { images, inUse, now }: ImageEnvironment): ImageDecision {
   const { id, state, expiry } = image
   const machines = inUse.filter((one) => one === id).length
   if (state === 'pending') return { decision: 'keep', why: 'it is being created' }

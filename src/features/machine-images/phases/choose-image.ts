@@ -13,7 +13,7 @@ import type { CopySource } from '../../saves/decisions/saved-cluster.ts'
 import { type BakedImage, usableImage } from '../decisions/baked-image.ts'
 import { findBakedImages } from '../platform/baked-images.ts'
 
-interface Options {
+interface ChooseImageOptions {
   /** The setting `image` of the machines. */
   readonly image: string
   readonly architecture: Architecture
@@ -24,7 +24,7 @@ interface Options {
  * The image for new machines. A baked image of the operating system, with RKE2 installed, is preferred to the plain one.
  * @throws UserError if there is no image that fits the settings
  */
-export async function chooseImage(context: Context, options: Options): Promise<Image> {
+export async function chooseImage(context: Context, options: ChooseImageOptions): Promise<Image> {
   const { aws, spec } = context
   const { image, architecture } = options
   const plain = { image, architecture, rootGib: spec.volumeSize }
@@ -42,7 +42,7 @@ export async function chooseImage(context: Context, options: Options): Promise<I
 
 async function findBaked(
   { aws, clock, log }: Context,
-  { image, architecture, version }: Options,
+  { image, architecture, version }: ChooseImageOptions,
 ): Promise<BakedImage | undefined> {
   // An invalid version is reported by itself, together with the faults of the plain image.
   const rke2Version = await version.catch(() => undefined)

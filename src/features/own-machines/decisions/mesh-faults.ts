@@ -1,5 +1,5 @@
 import { at } from '../../../decisions/cilium/cilium-rules.ts'
-import { allSettings, type Fault, type Settings } from '../../../decisions/settings/settings.ts'
+import { allSettings, type InputError, type Settings } from '../../../decisions/settings/settings.ts'
 import { chosenMachines } from '../../../decisions/settings/topology.ts'
 import { overlap } from '../../../decisions/values/cidr.ts'
 import { compact } from '../../../runtime/compact.ts'
@@ -11,7 +11,7 @@ const TWICE =
   'Tailscale already encrypts all traffic between the machines, and encrypting twice costs most of the throughput'
 
 /** Settings that don't fit the way in which machines reach one another. */
-export function meshFaults(settings: Partial<Settings>): Fault[] {
+export function meshFaults(settings: Partial<Settings>): InputError[] {
   const { machines, balancer, mesh } = chosenMachines(settings)
   if (mesh === 'none') return []
   const ranges = (['cluster-cidr', 'service-cidr'] as const).filter((input) =>

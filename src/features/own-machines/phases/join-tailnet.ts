@@ -5,7 +5,7 @@ import { answersOf } from '../../../platform/nodes/node-failure.ts'
 import type { CheckedMachine } from '../decisions/machine-faults.ts'
 import { joinMesh, routeMesh } from '../platform/machine-scripts.ts'
 
-export interface Member {
+export interface TailnetMember {
   readonly machine: CheckedMachine
   readonly tags: Tags
 }
@@ -17,7 +17,7 @@ export interface Member {
 export async function joinTailnet(
   { runner, spec, log }: Pick<Context, 'runner' | 'spec' | 'log'>,
   checked: readonly CheckedMachine[],
-): Promise<Member[]> {
+): Promise<TailnetMember[]> {
   if (spec.mesh === 'none') return checked.map((machine) => ({ machine, tags: {} }))
   const nodes = checked.map(({ id, facts }) => ({ instanceId: id, name: facts.hostname }))
   const script = joinMesh({

@@ -58,14 +58,14 @@ export const restoreMachine = () =>
     timeoutSeconds: 600,
   })
 
-interface Join {
+interface MeshJoin {
   readonly cluster: string
   readonly region: string
   readonly activation: { readonly id: string; readonly code: string }
 }
 
 /** The script that a user runs as root on a machine, to join it to a cluster. It contains the activation code, which is a secret. */
-export const joinScript = ({ cluster, region, activation }: Join): string =>
+export const joinScript = ({ cluster, region, activation }: MeshJoin): string =>
   `${exportLines({
     CLUSTER: cluster,
     REGION: region,

@@ -79,7 +79,7 @@ async function cutOff(context: CheckContext, longestWriteGap: number): Promise<V
   }
 }
 
-interface Measured extends z.output<typeof cut>, z.output<typeof returned> {
+interface LinkMeasurement extends z.output<typeof cut>, z.output<typeof returned> {
   readonly writes: Writes
   /** Seconds from the cut until the end of the measurement. */
   readonly took: number
@@ -89,7 +89,7 @@ async function measure(
   context: CheckContext,
   { victim, writer }: { victim: ClusterNode; writer: ClusterNode },
   { read, note, whileAway }: Writing,
-): Promise<Measured> {
+): Promise<LinkMeasurement> {
   note(`${victim.name} is cut off from the other nodes for ${AWAY_SECONDS} s`)
   const started = context.clock.now()
   const containers = await whileAway([victim], () =>
@@ -102,7 +102,7 @@ async function measure(
 
 function judge(
   { name }: ClusterNode,
-  { containers, kept, exited, back, seconds, changedAgo, took, writes }: Measured,
+  { containers, kept, exited, back, seconds, changedAgo, took, writes }: LinkMeasurement,
   longestWriteGap: number,
 ): Verdict {
   const more = {

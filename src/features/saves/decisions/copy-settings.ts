@@ -2,7 +2,7 @@ import { backupSettings } from '../../../decisions/settings/backups.ts'
 import { entries } from '../../../decisions/settings/inputs.ts'
 import { type KnownSettings, parseSettings } from '../../../decisions/settings/kept-settings.ts'
 import type { Setting } from '../../../decisions/settings/setting.ts'
-import type { Fault } from '../../../decisions/settings/settings.ts'
+import type { InputError } from '../../../decisions/settings/settings.ts'
 import { defaults } from '../../../decisions/settings/spec.ts'
 import { withoutBucket } from '../../../decisions/settings/without-bucket.ts'
 import { excludes } from '../../../decisions/values/version.ts'
@@ -31,7 +31,7 @@ export function settingsForCopies(
 export function copyFaults(
   chosen: KnownSettings,
   source: Pick<CopySource, 'name' | 'settings' | 'rke2Version'>,
-): Fault[] {
+): InputError[] {
   const saved = { ...defaults(), ...parseSettings(source.settings) }
   const differs = (name: string) =>
     name === 'rke2-version'

@@ -121,7 +121,7 @@ export function lifetimeAfter(earlier: readonly Save[], byDefault: number): numb
 // Enough for AWS to list all of a save, and for a copy to launch its machines.
 const SETTLE_MS = 60 * 60_000
 
-interface Surroundings {
+interface SaveEnvironment {
   readonly saves: readonly Save[]
   /** Ids of the saves whose originals wait for them. */
   readonly running: readonly string[]
@@ -131,7 +131,7 @@ interface Surroundings {
 }
 
 /** What a sweep does with a save. Running copies don't need their save. */
-export function decideSave(save: Save, { saves, running, unwanted, now }: Surroundings): ImageDecision {
+export function decideSave(save: Save, { saves, running, unwanted, now }: SaveEnvironment): ImageDecision {
   const { id, name, complete, savedAt, expiry } = save
   if (running.includes(id)) return { decision: 'keep', why: `${save.cluster} is being saved` }
   if (unwanted.includes(name)) return { decision: 'remove', why: 'it is named in delete-saved' }

@@ -3,7 +3,7 @@ import { parseJson } from '../../../runtime/parse-json.ts'
 import { type AgentMessage, decodeMessage, encodeMessage, messageTypes } from './agent-message.ts'
 
 /** Sends bytes over the current websocket. */
-type Write = (bytes: Buffer) => void
+type WriteBytes = (bytes: Buffer) => void
 
 export interface ChannelEvents {
   /** Called once for each payload from the other side, in the right order. */
@@ -25,7 +25,7 @@ export interface Channel {
   /** Handles a message from the websocket. Like AWS's plugin, it drops one that is not valid: the agent sends it again. */
   receive(bytes: Buffer): void
   /** Sets the websocket; undefined if there is currently none. */
-  attach(write: Write | undefined): void
+  attach(write: WriteBytes | undefined): void
   /** Resends the oldest message if its acknowledgement is late. Call it often. */
   resend(): void
   /** For how long an answer or a missing message is overdue, in milliseconds; 0 if it is not. */
@@ -62,7 +62,7 @@ export function createChannel(events: ChannelEvents, now: () => number = Date.no
   const queued = new Set<number>()
   let outOfOrderBytes = 0
   let isPausing = false
-  let write: Write | undefined
+  let write: WriteBytes | undefined
   let nextToSend = 0
   let nextExpected = 0
   /** Since when an answer is expected, and since when a message is missing. */

@@ -39,7 +39,7 @@ const BUSY_BYTES = 32 * 1024
 // How long to stop opening sessions after AWS has refused one.
 const GROW_PAUSE_MS = 30_000
 
-interface Session<T> {
+interface PooledSession<T> {
   readonly tunnel: Tunnel
   readonly target: T
   /** Its connections, with the bytes that each had transferred at the last check. */
@@ -68,9 +68,9 @@ export function createSessionPool<T extends NodeAddress>({
   log: Log
   now?: () => number
 }): SessionPool {
-  const sessions = new Set<Session<T>>()
+  const sessions = new Set<PooledSession<T>>()
   /** The sessions for new connections. They have the same server. */
-  let current = new Set<Session<T>>()
+  let current = new Set<PooledSession<T>>()
   /** Sessions that are being opened or closed. */
   const pending = new Set<Promise<unknown>>()
   const closed = new AbortController()
@@ -83,7 +83,7 @@ export function createSessionPool<T extends NodeAddress>({
     return work.finally(() => pending.delete(work))
   }
 
-  const drop = (session: Session<T>) => {
+  const drop = (session: PooledSession<T>) => {
     if (!sessions.delete(session)) return
     current.delete(session)
     const { tunnel } = session
@@ -94,7 +94,7 @@ export function createSessionPool<T extends NodeAddress>({
     void track(tunnel.close().catch(warn))
   }
 
-  const add = async (target: T): Promise<Session<T>> => {
+  const add = async (target: T): Promise<PooledSession<T>> => {
     closed.signal.throwIfAborted()
     const tunnel = await open(target, closed.signal)
     const session = { tunnel, target, sockets: new Map(), acceptedAt: 0, transferredAt: 0, usedAt: now() }
@@ -107,9 +107,9 @@ export function createSessionPool<T extends NodeAddress>({
     return session
   }
 
-  const isTransferring = ({ sockets, transferredAt }: Session<T>) =>
+  const isTransferring = ({ sockets, transferredAt }: PooledSession<T>) =>
     sockets.size > 0 && now() - transferredAt < BUSY_MS
-  const isBusy = (session: Session<T>) =>
+  const isBusy = (session: PooledSession<T>) =>
     isTransferring(session) || (session.sockets.size > 0 && now() - session.acceptedAt < BUSY_MS)
   const room = () => (now() < growFrom ? 0 : MAX_SESSIONS - current.size - growing)
 

@@ -28,7 +28,7 @@ export function encodeFrame(command: number, stream: number, data: Buffer = NOTH
   return frame
 }
 
-interface Stream {
+interface SessionStream {
   readonly id: number
   readonly socket: Socket
   /** Data from the socket. The socket is paused until it was sent. */
@@ -57,9 +57,9 @@ export function createStreams(to: {
   /** Called when a connection was closed because its program did not read. */
   onOverflow(): void
 }): Streams {
-  const streams = new Map<number, Stream>()
+  const streams = new Map<number, SessionStream>()
   /** Connections with data to send, the next one first. */
-  const sendQueue = new Set<Stream>()
+  const sendQueue = new Set<SessionStream>()
   const header = Buffer.alloc(HEADER)
   let headerBytes = 0
   let dataLeft = 0
@@ -78,12 +78,12 @@ export function createStreams(to: {
     }
   }
 
-  const close = (stream: Stream) => {
+  const close = (stream: SessionStream) => {
     stream.hasEnded = true
     if (!stream.unsent.length && streams.delete(stream.id)) to.send(encodeFrame(commands.close, stream.id))
   }
 
-  const write = (stream: Stream | undefined, data: Buffer) => {
+  const write = (stream: SessionStream | undefined, data: Buffer) => {
     if (!stream?.socket.writable || !data.length) return
     batchWrites(stream.socket)
     stream.socket.write(data)
@@ -115,7 +115,7 @@ export function createStreams(to: {
 
   return {
     accept(socket) {
-      const stream: Stream = { id: nextId, socket, unsent: NOTHING }
+      const stream: SessionStream = { id: nextId, socket, unsent: NOTHING }
       nextId += 2
       streams.set(stream.id, stream)
       to.send(encodeFrame(commands.open, stream.id))

@@ -3,7 +3,7 @@ import { groupBy } from '../../../runtime/group-by.ts'
 import { firstLines, formatNames, groupRemarks, shorten } from '../../../runtime/name-ranges.ts'
 import { isOrAre, pluralize } from '../../../runtime/pluralize.ts'
 import { answers } from '../probes/query-nodes.ts'
-import { fail, type Problem } from '../verdict/check.ts'
+import { type CheckProblem, fail } from '../verdict/check.ts'
 import { commonNode, healthPathOf, isFailed, type Observation, type Observed } from './observation.ts'
 import { peersOf } from './observe-hosts.ts'
 import { POD_PEERS } from './path-scripts.ts'
@@ -28,7 +28,7 @@ export const toRoutes = (some: readonly Observation[]): Unreached[] =>
   })
 
 /** What failed requests to Cilium's health checks mean. Pairs are ordered. */
-export function diagnoseHosts(failed: readonly Observation[], observed: Observed): Problem {
+export function diagnoseHosts(failed: readonly Observation[], observed: Observed): CheckProblem {
   const { hosts, network } = observed
   const routes = toRoutes(failed)
   const reached = `${answers(hosts).reduce((sum, { answer }) => sum + answer.reached, 0)} of ${hosts.length * peersOf(hosts)} pairs reached`

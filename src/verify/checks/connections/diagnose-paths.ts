@@ -5,15 +5,15 @@ import { CHARTS } from '../../../decisions/rke2/rke2-charts.ts'
 import { distinct } from '../../../runtime/distinct.ts'
 import { formatNames, shorten } from '../../../runtime/name-ranges.ts'
 import { step } from '../../../runtime/next-step.ts'
-import { PATH_NAMES, type Path } from '../../report/paths.ts'
+import { PATH_NAMES, type PathKind } from '../../report/paths.ts'
 import { answers } from '../probes/query-nodes.ts'
-import { type FailOptions, fail, type Problem } from '../verdict/check.ts'
+import { type CheckProblem, type FailOptions, fail } from '../verdict/check.ts'
 import { commonNode, isUnanswered } from './observation.ts'
 import { hasLostApi, type PathFailure, type Targets } from './path-scripts.ts'
 import { firewalls } from './pod-network.ts'
 import type { TriedPaths } from './try-paths.ts'
 
-interface Diagnosis extends Pick<FailOptions, 'isFinal' | 'settlesWithin' | 'concerns'> {
+interface PathDiagnosis extends Pick<FailOptions, 'isFinal' | 'settlesWithin' | 'concerns'> {
   readonly detail: string
   readonly remedy: string
 }
@@ -22,10 +22,10 @@ interface Diagnosis extends Pick<FailOptions, 'isFinal' | 'settlesWithin' | 'con
 type Known = Targets & Pick<TriedPaths, 'dnsTrouble'> & { readonly lacksEndpoints: boolean }
 
 /** Without these, the pods of a node work so badly that other checks fail too. */
-const ESSENTIAL: readonly Path[] = ['pod', 'service', 'dns-pod', 'dns']
+const ESSENTIAL: readonly PathKind[] = ['pod', 'service', 'dns-pod', 'dns']
 
 /** Whose settings can break a path, if not only Cilium's. */
-const CONCERNS: Partial<Record<Path, readonly Concern[]>> = {
+const CONCERNS: Partial<Record<PathKind, readonly Concern[]>> = {
   api: ['kube-apiserver', 'rke2-cilium'],
   'dns-pod': ['dns', 'policies', 'rke2-cilium'],
   dns: ['dns', 'policies', 'rke2-cilium'],
@@ -48,7 +48,7 @@ const STARTING_SECONDS = 120
 export function diagnosePaths(
   failures: readonly PathFailure[],
   { targets, pods, results, dnsTrouble }: TriedPaths,
-): Problem[] {
+): CheckProblem[] {
   const known = {
     ...targets,
     dnsTrouble,
@@ -104,7 +104,7 @@ function summarize(all: readonly PathFailure[]) {
     why: list(({ why }) => why, 2),
   }
 }
-type Summary = ReturnType<typeof summarize>
+type PathSummary = ReturnType<typeof summarize>
 
 const DROPS = 'cilium-dbg monitor --type drop, in Cilium’s pod there, shows what Cilium drops.'
 const SERVICES =
@@ -114,7 +114,7 @@ const MASQUERADING =
 const DNS_PODS = 'kubectl -n kube-system get pods -l k8s-app=kube-dns -o wide'
 const COREFILE = 'kubectl -n kube-system get configmap rke2-coredns-rke2-coredns -o yaml'
 
-const DIAGNOSES: Readonly<Record<Path, (summary: Summary, targets: Known) => Diagnosis>> = {
+const DIAGNOSES: Readonly<Record<PathKind, (summary: PathSummary, targets: Known) => PathDiagnosis>> = {
   pod: ({ between, protocols, why, suspect }) => ({
     detail: `pods can’t connect over ${protocols} ${between}: ${why}`,
     remedy: `Check the firewall (nft list ruleset), the routes and net.ipv4.ip_forward on ${suspect}. ${DROPS}`,
@@ -184,7 +184,7 @@ const DIAGNOSES: Readonly<Record<Path, (summary: Summary, targets: Known) => Dia
   }),
 }
 
-function diagnoseSize({ all, between, protocols, suspect }: Summary): Diagnosis {
+function diagnoseSize({ all, between, protocols, suspect }: PathSummary): PathDiagnosis {
   const bytes = Math.max(...distinct(all.map((one) => one.bytes ?? 0)))
   const passing = distinct(all.flatMap(({ passingBytes }) => passingBytes || []))
   return {
@@ -193,7 +193,7 @@ function diagnoseSize({ all, between, protocols, suspect }: Summary): Diagnosis 
   }
 }
 
-function diagnoseApi({ all, from, to, where, why }: Summary): Diagnosis {
+function diagnoseApi({ all, from, to, where, why }: PathSummary): PathDiagnosis {
   const target = `the API server ${to && `on ${to} `}at ${where}`
   if (all.every(({ worksFromNode }) => worksFromNode))
     return {
@@ -208,7 +208,10 @@ function diagnoseApi({ all, from, to, where, why }: Summary): Diagnosis {
   }
 }
 
-function diagnoseDnsPod({ all, from, list, protocols, why }: Summary, { dnsTrouble }: Known): Diagnosis {
+function diagnoseDnsPod(
+  { all, from, list, protocols, why }: PathSummary,
+  { dnsTrouble }: Known,
+): PathDiagnosis {
   const pods = list(({ name, to, address, port }) =>
     name
       ? `${name} on ${to} (${address}:${port})`
@@ -230,9 +233,9 @@ function diagnoseDnsPod({ all, from, list, protocols, why }: Summary, { dnsTroub
 }
 
 function diagnoseResolver(
-  { all, from, list, protocols, why }: Summary,
+  { all, from, list, protocols, why }: PathSummary,
   { dns, hasDnsCache, dnsTrouble }: Known,
-): Diagnosis {
+): PathDiagnosis {
   // A commit status is cut off, so the address comes before the nodes.
   const detail = `pods can’t resolve names at ${list(({ address }) => address)}, the name server in their resolv.conf, on ${from} (${protocols}: ${why})`
   if (!dns.endpoints.length && dnsTrouble)

@@ -2,23 +2,23 @@ import { compact } from '../../../runtime/compact.ts'
 import { distinct } from '../../../runtime/distinct.ts'
 import { groupLines, shorten } from '../../../runtime/name-ranges.ts'
 import { evaluatePods } from '../pods.ts'
-import { fail, type Problem, warn } from '../verdict/check.ts'
+import { type CheckProblem, fail, warn } from '../verdict/check.ts'
 import { describeEnds, diagnoseHosts } from './diagnose-hosts.ts'
 import { diagnosePaths } from './diagnose-paths.ts'
 import { healthPathOf, type Observation, type Observed, targetOf } from './observation.ts'
 import { firewalls } from './pod-network.ts'
 
-type Diagnose = (some: readonly Observation[], observed: Observed) => Problem | undefined
+type Diagnose = (some: readonly Observation[], observed: Observed) => CheckProblem | undefined
 type Diagnoses = Partial<Record<Observation['path'], Diagnose>>
 
-const diagnoseBy = (diagnoses: Diagnoses, all: readonly Observation[], observed: Observed): Problem[] =>
+const diagnoseBy = (diagnoses: Diagnoses, all: readonly Observation[], observed: Observed): CheckProblem[] =>
   Object.entries(diagnoses).flatMap(([path, diagnose]) => {
     const some = all.filter((one) => one.path === path)
     return (some.length ? diagnose(some, observed) : undefined) ?? []
   })
 
 /** Puts failed observations into words: one problem for each kind, and at least one if there is any. */
-export function diagnoseFailures(failed: readonly Observation[], observed: Observed): Problem[] {
+export function diagnoseFailures(failed: readonly Observation[], observed: Observed): CheckProblem[] {
   const ofHosts = failed.filter(healthPathOf)
   const hosts = ofHosts.length ? diagnoseHosts(ofHosts, observed) : undefined
   // Nothing works for a node that is cut off.
@@ -37,7 +37,7 @@ export function diagnoseFailures(failed: readonly Observation[], observed: Obser
 }
 
 /** The same for degraded observations. */
-export const diagnoseWarnings = (degraded: readonly Observation[], observed: Observed): Problem[] =>
+export const diagnoseWarnings = (degraded: readonly Observation[], observed: Observed): CheckProblem[] =>
   diagnoseBy(WARNINGS, degraded, observed)
 
 const reasonsOf = (some: readonly Observation[]) => shorten(distinct(some.map(({ why }) => why)))

@@ -1,7 +1,7 @@
-import type { Path } from '../../report/paths.ts'
+import type { PathKind } from '../../report/paths.ts'
 import type { NodeProbe } from '../probes/node-script.ts'
 import type { NodeAnswer } from '../probes/query-nodes.ts'
-import type { Problem } from '../verdict/check.ts'
+import type { CheckProblem } from '../verdict/check.ts'
 import type { PathFailure } from './path-scripts.ts'
 import type { PodNetwork } from './pod-network.ts'
 import type { TriedPaths } from './try-paths.ts'
@@ -18,7 +18,7 @@ export interface Observation {
   /** Names of nodes. Empty if there is none, as for a Service, or for all targets that have passed. */
   readonly from: string
   readonly to: string
-  readonly path: Path | HealthPath | SetupStep | 'dns-replicas'
+  readonly path: PathKind | HealthPath | SetupStep | 'dns-replicas'
   /**
    * - passed: at least one target of this path has answered
    * - failed: a request that applications depend on has failed
@@ -45,7 +45,7 @@ export interface Observed {
   readonly network: PodNetwork
   readonly tried?: TriedPaths | undefined
   /** Why the check could not run. */
-  readonly error?: Problem | undefined
+  readonly error?: CheckProblem | undefined
 }
 
 export const isFailed = ({ outcome }: Observation): boolean => outcome === 'failed'
@@ -80,13 +80,13 @@ export function describeObservation(one: Observation): string {
 export const isUnanswered = ({ why }: Pick<Observation, 'why'>): boolean =>
   /no answer|time(d )?out|deadline|no route|unreachable|while dialing/i.test(why)
 
-type Pair = Pick<Observation, 'from' | 'to'>
+type EndpointPair = Pick<Observation, 'from' | 'to'>
 
 /** The same for both directions. */
-export const pairKey = ({ from, to }: Pair): string => (from < to ? `${from} ${to}` : `${to} ${from}`)
+export const pairKey = ({ from, to }: EndpointPair): string => (from < to ? `${from} ${to}` : `${to} ${from}`)
 
 /** The one node that is an end of all these connections; undefined if there is none, or there are two. */
-export function commonNode(pairs: readonly Pair[]): string | undefined {
+export function commonNode(pairs: readonly EndpointPair[]): string | undefined {
   const ends = pairs.slice(0, 1).flatMap(({ from, to }) => [from, to])
   const common = ends.filter((name) => pairs.every(({ from, to }) => from === name || to === name))
   return common.length === 1 ? common[0] : undefined

@@ -4,13 +4,13 @@ import { answers, type NodeAnswer } from '../probes/query-nodes.ts'
 import { isFailed, type Observation, pairKey } from './observation.ts'
 import { NO_ADDRESS, unreachedFrom } from './unreached.ts'
 
-type Hosts = readonly NodeAnswer<NodeProbe>[]
+type HostAnswers = readonly NodeAnswer<NodeProbe>[]
 
 /** How many others each host tries. */
-export const peersOf = (hosts: Hosts): number => Math.min(hosts.length - 1, HOST_PEERS)
+export const peersOf = (hosts: HostAnswers): number => Math.min(hosts.length - 1, HOST_PEERS)
 
 /** The requests of each host to Cilium's health checks on the others. A pair that a node did not report has failed. */
-export function observeHosts(hosts: Hosts): Observation[] {
+export function observeHosts(hosts: HostAnswers): Observation[] {
   if (hosts.length < 2) return []
   const all = hosts.flatMap((one) => observeHost(one, hosts))
   const lacksEndpoints = answers(hosts).every(
@@ -23,7 +23,7 @@ export function observeHosts(hosts: Hosts): Observation[] {
   )
 }
 
-function observeHost(host: Hosts[number], hosts: Hosts): Observation[] {
+function observeHost(host: HostAnswers[number], hosts: HostAnswers): Observation[] {
   const base = { from: host.node.name, to: '', outcome: 'failed' } as const
   const failed = unreachedFrom(host, hosts).flatMap(({ path, why, count, to }): Observation[] => {
     const one = { ...base, path: `health-${path}`, why } as const

@@ -1,7 +1,7 @@
 import { compact } from '../../../runtime/compact.ts'
 import { distinct } from '../../../runtime/distinct.ts'
 import { formatNames } from '../../../runtime/name-ranges.ts'
-import { describePath, type Path } from '../../report/paths.ts'
+import { describePath, type PathKind } from '../../report/paths.ts'
 import { POD_REMEDIES } from '../pods.ts'
 import { answers, missingAnswers } from '../probes/query-nodes.ts'
 import { describeMissing, type TestPods } from '../test-pods/test-pods.ts'
@@ -36,7 +36,7 @@ export const untried = (path: Observation['path'], why: string, wayOut = ''): Ob
 })
 
 /** How many addresses each source tries, as in probe-from-pod.py. Any other path has targets that have nothing to do with each other. */
-function countTargets({ pods: { running }, targets }: TriedPaths): Partial<Record<Path, number>> {
+function countTargets({ pods: { running }, targets }: TriedPaths): Partial<Record<PathKind, number>> {
   const peers = Math.min(running.length - 1, POD_PEERS)
   const replicas = Math.min(targets.dns.endpoints.length, POD_PEERS)
   return {
@@ -52,7 +52,7 @@ function observeRequests(
   { tried, failed, extensions = [], isCutShort }: PathProbe,
   counts: ReturnType<typeof countTargets>,
 ): Observation[] {
-  const hasPassed = (path: Path) =>
+  const hasPassed = (path: PathKind) =>
     new Set(failed.flatMap((one) => (one.path === path ? `${one.to} ${one.address}` : []))).size <
     (counts[path] || Number.POSITIVE_INFINITY)
   const rest = {
@@ -128,7 +128,8 @@ function observeService({ pods: { service, running }, targets, isSimulated }: Tr
       },
     ]
   if (isSimulated || !service || !running.length) return []
-  const prevented = (path: Path, why: string) => untried(path, `${describePath(path)}: ${why}`, ALLOW_TESTS)
+  const prevented = (path: PathKind, why: string) =>
+    untried(path, `${describePath(path)}: ${why}`, ALLOW_TESTS)
   return compact([
     service.why && prevented(service.address ? 'node-port' : 'service', service.why),
     !service.backends.length && prevented('service', 'none of its pods runs'),

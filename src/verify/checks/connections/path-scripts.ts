@@ -155,7 +155,7 @@ const drop = z.object({
   isByDenyRule: z.boolean(),
   sources: z.array(z.string()),
 })
-export type Drop = z.output<typeof drop>
+export type PathDrop = z.output<typeof drop>
 
 export const HEALTH_PORT = 4240
 

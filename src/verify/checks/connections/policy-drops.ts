@@ -6,9 +6,9 @@ import { answers, queryNodes } from '../probes/query-nodes.ts'
 import { TEST_PORT } from '../test-pods/test-pod-manifests.ts'
 import { isFailed, isUnanswered, type Observation, type Observed } from './observation.ts'
 import {
-  type Drop,
   dropsScript,
   HEALTH_PORT,
+  type PathDrop,
   type PathFailure,
   type Targets,
   watchDropsScript,
@@ -20,7 +20,7 @@ import type { TriedPaths } from './try-paths.ts'
 /** The user's policies, and what each node has dropped because of one. Without Cilium, the drops are unknown. */
 interface Denials {
   readonly policies: Targets['policies']
-  readonly nodes?: readonly { name: string; addresses: readonly string[]; drops: readonly Drop[] }[]
+  readonly nodes?: readonly { name: string; addresses: readonly string[]; drops: readonly PathDrop[] }[]
 }
 
 /** A policy that keeps the API server from a kubelet or a webhook does real harm, and no policy depends on a packet's size. */
@@ -88,7 +88,7 @@ function dropFinder({ hosts, tried }: Observed, nodes: NonNullable<Denials['node
   const ofPod = new Map(tried?.pods.running.map(({ node, address }) => [node.name, [address]]))
   const hostAt = new Map(hosts.map(({ node }) => [node.privateIp, node.name]))
   const sentBy = (addresses: readonly string[] = []) => addresses.flatMap((one) => bySource.get(one) ?? [])
-  return ({ from, to, path, request }: Observation): Drop | undefined => {
+  return ({ from, to, path, request }: Observation): PathDrop | undefined => {
     const byNode = sentBy(ofNode.get(from))
     if (!request || !tried)
       return byNode.find(
@@ -128,7 +128,7 @@ function endpointsOf(
   return [targets.api, targets.dns].find((service) => service.address === address)?.endpoints ?? []
 }
 
-function blame(policies: Targets['policies'], drop: Drop | undefined): string {
+function blame(policies: Targets['policies'], drop: PathDrop | undefined): string {
   if (!drop) return ''
   const likely = policies.filter(({ denies }) => denies === drop.isByDenyRule)
   return listPolicies(likely.length ? likely : policies)

@@ -40,7 +40,7 @@ function indexFailures(failed: readonly Observation[]) {
 }
 
 type Seen = ReturnType<typeof indexFailures> & Pick<Observed, 'tried'>
-type Rule = (one: Observation, seen: Seen) => boolean
+type RootFailureRule = (one: Observation, seen: Seen) => boolean
 
 /** One bad backend explains why some connections to a Service fail, but not why all do. */
 const byBackends = (
@@ -52,15 +52,15 @@ const byBackends = (
 const nodesOf = (service: 'api' | 'dns', { tried }: Seen) =>
   tried?.targets[service].endpoints.map(({ node }) => node)
 
-const isCut: Rule = (one, seen) => seen.isCut(one)
+const isCut: RootFailureRule = (one, seen) => seen.isCut(one)
 
-const hasCutBackend: Rule = (one, seen) =>
+const hasCutBackend: RootFailureRule = (one, seen) =>
   byBackends(one, (node) => seen.isCut(one, node), seen.tried?.pods.service?.backends)
 
 const isBadReplica = (one: Observation, seen: Seen, node: string) =>
   seen.alsoFails('dns-pod', one, node) || seen.isCut(one, node)
 
-const FOLLOWS: Partial<Record<Observation['path'], Rule>> = {
+const FOLLOWS: Partial<Record<Observation['path'], RootFailureRule>> = {
   pod: (one, seen) => seen.crosses(['health-pod'], one),
   'full-size': isCut,
   'dns-pod': isCut,

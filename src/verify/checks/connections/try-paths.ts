@@ -1,5 +1,5 @@
 import { isIP } from 'node:net'
-import { findLasting, isDns, type Trouble } from '../../../decisions/failures/components.ts'
+import { type ComponentProblem, findLasting, isDns } from '../../../decisions/failures/components.ts'
 import type { ClusterNode } from '../../../decisions/state/nodes.ts'
 import { BATCH } from '../../../platform/nodes/node-runner.ts'
 import { batches } from '../../../runtime/batches.ts'
@@ -30,7 +30,7 @@ export interface TriedPaths {
   /** Nodes that lack the pod's container, and so its resolv.conf and token, although no simulation was announced. */
   readonly withoutContainer: readonly string[]
   /** Why DNS has no ready pod, or has lost the API, if that is known. */
-  readonly dnsTrouble?: (Trouble & { readonly isLasting: boolean }) | undefined
+  readonly dnsTrouble?: (ComponentProblem & { readonly isLasting: boolean }) | undefined
 }
 
 type AnsweringPod = TestPod & { readonly mtu: number }

@@ -1,10 +1,10 @@
 import { shorten } from '../../../runtime/name-ranges.ts'
 import { fail, type Verdict } from '../verdict/check.ts'
-import type { Member, View } from './etcd-view.ts'
+import type { EtcdView, Member } from './etcd-view.ts'
 import { etcdctlLine } from './etcdctl.ts'
 
 /** Open connections outlive a wrong address, but RKE2 does not start with one (k3s, pkg/etcd/etcd.go, membershipError). */
-export function trueAddresses(views: readonly View[], members: readonly Member[]): Verdict | undefined {
+export function trueAddresses(views: readonly EtcdView[], members: readonly Member[]): Verdict | undefined {
   const wrong = members.length > 1 ? views.filter(({ etcd }) => etcd.wrongAddress) : []
   if (!wrong.length) return undefined
   const updates = wrong.map(
@@ -25,7 +25,7 @@ export function trueAddresses(views: readonly View[], members: readonly Member[]
 }
 
 /** Open connections outlive a bad certificate too. */
-export function trustedPeers(views: readonly View[]): Verdict | undefined {
+export function trustedPeers(views: readonly EtcdView[]): Verdict | undefined {
   const nameAt = (address: string) =>
     views.find(({ node }) => node.privateIp === address)?.node.name ?? address
   const faults = views.flatMap(({ node, etcd }) =>

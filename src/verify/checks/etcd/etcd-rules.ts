@@ -5,7 +5,7 @@ import { formatNames } from '../../../runtime/name-ranges.ts'
 import { step } from '../../../runtime/next-step.ts'
 import type { NodeAnswer } from '../probes/query-nodes.ts'
 import { fail, type Verdict, warn } from '../verdict/check.ts'
-import { isMember, type Member, namesIn, type View, type Voter } from './etcd-view.ts'
+import { type EtcdView, isMember, type Member, namesIn, type Voter } from './etcd-view.ts'
 import { DEFRAGMENT, etcdctlLine, MAKE_ROOM } from './etcdctl.ts'
 import { MISSING_SERVERS } from './missing-machines.ts'
 
@@ -17,7 +17,7 @@ const LAG_LIMIT = 1_000
 const FULL = 0.8
 
 /** All members agree on what the cluster is. */
-export function oneCluster(views: readonly View[]): Verdict | undefined {
+export function oneCluster(views: readonly EtcdView[]): Verdict | undefined {
   const clusters = distinct(views.flatMap(({ etcd }) => etcd.status?.clusterId ?? []))
   const serversOf = (cluster: string) =>
     formatNames(views.filter(({ etcd }) => etcd.status?.clusterId === cluster).map(({ node }) => node.name))
@@ -91,7 +91,7 @@ export function membership(
 }
 
 /** All members name the same leader in the same term, and exactly one member leads. */
-export function oneLeader(views: readonly View[], members: readonly Member[]): Verdict | undefined {
+export function oneLeader(views: readonly EtcdView[], members: readonly Member[]): Verdict | undefined {
   const statuses = views.flatMap(({ etcd }) => etcd.status ?? [])
   if (!statuses.length) return undefined
   const leaders = distinct(statuses.map(({ leader }) => leader))
@@ -136,7 +136,7 @@ export function enoughVoters(members: readonly Member[], wanted: number): Verdic
 }
 
 /** The rules that only warn: a full database, a lag, mixed versions, a single server. */
-export function warnings(views: readonly View[], members: readonly Member[]): Verdict | undefined {
+export function warnings(views: readonly EtcdView[], members: readonly Member[]): Verdict | undefined {
   const statuses = views.flatMap(({ etcd }) => (etcd.status ? [{ ...etcd.status, quota: etcd.quota }] : []))
   const applied = statuses.map((status) => status.applied)
   const versions = distinct(statuses.map(({ version }) => version))
@@ -169,7 +169,7 @@ export function warnings(views: readonly View[], members: readonly Member[]): Ve
 }
 
 /** Must come before the rule for the quorum: with an alarm, members report that they are unhealthy. */
-export function noAlarm(views: readonly View[]): Verdict | undefined {
+export function noAlarm(views: readonly EtcdView[]): Verdict | undefined {
   const alarms = distinct(views.flatMap(({ etcd }) => etcd.alarms ?? []))
   if (!alarms.length) return undefined
   const describe = (alarm: string) => {
@@ -189,10 +189,10 @@ export function noAlarm(views: readonly View[]): Verdict | undefined {
 }
 
 /** Must come after the rules for the quorum and unhealthy members: without a majority etcd can't list alarms. */
-export function alarmsKnown(views: readonly View[]): Verdict | undefined {
+export function alarmsKnown(views: readonly EtcdView[]): Verdict | undefined {
   const silent = views.filter(({ etcd }) => etcd.alarms === null)
   if (!silent.length) return undefined
-  const why = ({ node, etcd }: View) => `${node.name}: ${etcd.errors.alarms ?? 'no answer'}`
+  const why = ({ node, etcd }: EtcdView) => `${node.name}: ${etcd.errors.alarms ?? 'no answer'}`
   return fail(
     'alarms-unknown',
     `could not read etcd’s alarms: ${silent.map(why).join('; ')}`,

@@ -7,13 +7,13 @@ import type { EtcdProbe, ServerProbe } from '../probes/server-script.ts'
 export type Member = NonNullable<EtcdProbe['members']>[number]
 
 /** What a server's own etcd member reports. */
-export interface View {
+export interface EtcdView {
   readonly node: ClusterNode
   readonly etcd: EtcdProbe
 }
 
 /** One line of evidence. */
-export function describeView({ node, etcd }: View): string {
+export function describeView({ node, etcd }: EtcdView): string {
   const { status } = etcd
   if (!status) return `${node.name}: no answer (${etcd.reason || etcd.errors.status})`
   const health = etcd.healthy

@@ -23,7 +23,7 @@ const nodeGroup = z.object({
   /** Whether the kubelet's lease has expired. It shows a dead kubelet sooner than Ready, which stays True for 50 s. */
   stale: z.boolean(),
 })
-export type NodeGroup = z.output<typeof nodeGroup>
+export type ProbedNodeGroup = z.output<typeof nodeGroup>
 
 const leaseReading = z.object({ holder: z.string(), renewed: z.number(), transitions: z.number() })
 const leaseProbe = z.object({

@@ -41,7 +41,7 @@ const withoutOurTaint = (wanted: RequestedLabelsAndTaints): RequestedLabelsAndTa
   servers: { ...wanted.servers, taints: wanted.servers.taints.filter((taint) => taint !== OUR_TAINT) },
 })
 
-type Identity = Pick<ClusterNode, 'name' | 'role' | 'rke2Version' | 'lacks'>
+type SelectedNode = Pick<ClusterNode, 'name' | 'role' | 'rke2Version' | 'lacks'>
 
 /**
  * Finds out which machines are nodes, and their roles. Machines that don't answer are looked up in the API of the others. Each machine is
@@ -54,7 +54,7 @@ export function selectedNodes(
   find: () => Promise<ClusterNode[]>,
 ): () => Promise<ClusterNodes> {
   // Undefined for a machine that is not a node.
-  const known = new Map<string, Identity | undefined>()
+  const known = new Map<string, SelectedNode | undefined>()
   return async () => {
     const machines = await find()
     const isNew = ({ instanceId }: ClusterNode) => !known.has(instanceId)
@@ -84,7 +84,7 @@ export function selectedNodes(
 async function identifyMachines(
   context: CheckContext,
   machines: readonly ClusterNode[],
-  known: Map<string, Identity | undefined>,
+  known: Map<string, SelectedNode | undefined>,
 ): Promise<string[]> {
   const results = await queryNodes(context, identifyNode(), machines)
   for (const { node, answer } of answers(results)) {
@@ -103,7 +103,7 @@ async function findInCluster(
   context: CheckContext,
   silent: readonly ClusterNode[],
   servers: readonly ClusterNode[],
-  known: Map<string, Identity | undefined>,
+  known: Map<string, SelectedNode | undefined>,
 ): Promise<void> {
   const script = findNodes(silent.map(({ privateIp }) => privateIp))
   const rke2Version = servers[0]?.rke2Version ?? ''

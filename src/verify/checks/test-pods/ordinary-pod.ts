@@ -3,7 +3,7 @@ import { allNodes } from '../../../decisions/state/nodes.ts'
 import { schedulingReasons } from '../../../decisions/workloads/scheduling-advice.ts'
 import type { Facts } from '../probes/facts.ts'
 import { permanentTaints } from '../probes/startup-taints.ts'
-import { fail, type Problem, warn } from '../verdict/check.ts'
+import { type CheckProblem, fail, warn } from '../verdict/check.ts'
 
 export const EXEMPT_NAMESPACES =
   'Exempt namespaces with the label app.kubernetes.io/managed-by=rke2-action from that rule.'
@@ -23,13 +23,13 @@ const BROKEN = {
   },
 }
 
-function notTested(why: string, remedy: string): Problem {
+function notTested(why: string, remedy: string): CheckProblem {
   const gap = `a Deployment, because ${why}`
   return warn('not-tested', `not tested: ${gap}`, remedy, { untested: [gap] })
 }
 
 /** Tries one Deployment, because the other test pods bypass the controllers and the scheduler. @returns undefined if its pod can run */
-export async function tryOrdinaryPod(facts: Facts): Promise<Problem | undefined> {
+export async function tryOrdinaryPod(facts: Facts): Promise<CheckProblem | undefined> {
   const { state, why } = await facts.deployment()
   if (state === 'running') return undefined
   if (state === 'refused') return notTested(`your admission rules prevent it: ${why}`, EXEMPT_NAMESPACES)

@@ -66,7 +66,11 @@ export function evaluateConformance(
 }
 
 /** A warning if only the test that Cilium may not pass has failed. */
-function failedTests(summary: Summary, areAllListed: boolean, more: Parameters<typeof pass>[1]): Verdict {
+function failedTests(
+  summary: ConformanceSummary,
+  areAllListed: boolean,
+  more: Parameters<typeof pass>[1],
+): Verdict {
   const { passed, failed, stopped, names } = summary
   const hasLimit = names.some((name) => HOST_PORT_TEST.test(name))
   if (hasLimit && failed === 1 && areAllListed && !stopped)
@@ -84,7 +88,7 @@ function failedTests(summary: Summary, areAllListed: boolean, more: Parameters<t
   )
 }
 
-interface Summary {
+interface ConformanceSummary {
   readonly passed: number
   readonly failed: number
   readonly seconds: number
@@ -97,7 +101,7 @@ interface Summary {
 }
 
 /** The summary at the end of ginkgo's log; undefined without one. */
-function readSummary(lines: readonly string[]): Summary | undefined {
+function readSummary(lines: readonly string[]): ConformanceSummary | undefined {
   const trimmed = lines.map((line) => line.trim())
   const totals = trimmed.map((line) => TOTALS.exec(line)).find(Boolean)
   const ran = trimmed.map((line) => RAN.exec(line)).find(Boolean)
@@ -114,7 +118,7 @@ function readSummary(lines: readonly string[]): Summary | undefined {
 /** ginkgo repeats a test's labels after its name. */
 const withoutLabels = (name: string) => name.replace(/ \[(Node)?Conformance\] \[.*/, '')
 
-const describeFailures = ({ passed, failed, stopped, names, cause }: Summary) =>
+const describeFailures = ({ passed, failed, stopped, names, cause }: ConformanceSummary) =>
   `tests failed: ${failed} of ${passed + failed}${names.length ? ` (${shorten(names.map(withoutLabels))})` : ''}${stopped && `; stopped early: ${stopped}`}${cause ? `; first error: ${cause}` : ''}`
 
 function remedyFor(reason: string): string {

@@ -68,7 +68,7 @@ export interface TestRun {
   readonly alsoCreated: readonly string[]
 }
 
-interface Options {
+interface TestRunOptions {
   readonly context: CheckContext
   readonly run: TestRun
   readonly servers: readonly ClusterNode[]
@@ -82,7 +82,7 @@ interface Options {
 }
 
 /** Runs the tests in the cluster, waits for their end, and deletes what they created, except a lasting run that goes on. */
-export async function runTests(options: Options): Promise<Verdict> {
+export async function runTests(options: TestRunOptions): Promise<Verdict> {
   const { context, run, evaluate } = options
   const { name, title } = run.suite
   let last: TestProgress | undefined
@@ -114,7 +114,7 @@ export async function runTests(options: Options): Promise<Verdict> {
   }
 }
 
-const withFiles = (verdict: Verdict, { paths, fault }: Copied, isKept: boolean): Verdict => ({
+const withFiles = (verdict: Verdict, { paths, fault }: CopiedResults, isKept: boolean): Verdict => ({
   ...verdict,
   ...('remedy' in verdict && paths[0] && { remedy: `${verdict.remedy} The whole log is in ${paths[0]}.` }),
   evidence: [...(verdict.evidence ?? []), ...paths.map((path) => `results: ${path}`)],
@@ -126,16 +126,16 @@ const withFiles = (verdict: Verdict, { paths, fault }: Copied, isKept: boolean):
         ],
 })
 
-interface Copied {
+interface CopiedResults {
   readonly paths: readonly string[]
   readonly fault?: string | undefined
 }
 
 /** The results matter less than the verdict: if they can't be copied, they stay in the cluster for the next run. Without results, the pod's log is copied. */
 async function copyFiles(
-  options: Options,
+  options: TestRunOptions,
   { hasResults, hasLog }: { hasResults: boolean; hasLog: boolean },
-): Promise<Copied> {
+): Promise<CopiedResults> {
   const { context, servers, directory } = options
   const run = { ...options.run, lasting: hasResults }
   const files = hasResults ? run.suite.files : run.suite.files.slice(0, hasLog ? 1 : 0)
@@ -155,7 +155,7 @@ const LEFTOVER_SECONDS = 120
 const POLL_SECONDS = 10
 const LASTING_POLL_SECONDS = 30
 
-const startRun = ({ context, run, servers, manifest, image }: Options) =>
+const startRun = ({ context, run, servers, manifest, image }: TestRunOptions) =>
   waitFor({
     ...context,
     what: `start of the ${run.suite.title}`,
@@ -174,7 +174,7 @@ const SILENCE_SECONDS = 600
 // The image of the conformance tests has 900 MB.
 const PENDING_SECONDS = 300
 
-interface Ending {
+interface TestRunEnding {
   /** The state of the pod at its end, or why it never ran, or why its state is unknown. */
   readonly last: TestProgress
   /** Why the run must be stopped. */
@@ -183,12 +183,15 @@ interface Ending {
 
 const hasEnded = ({ phase }: TestProgress) => ['Succeeded', 'Failed', 'Missing'].includes(phase)
 
-async function waitForEnd({ context, run, servers }: Options, first: TestProgress): Promise<Ending> {
+async function waitForEnd(
+  { context, run, servers }: TestRunOptions,
+  first: TestProgress,
+): Promise<TestRunEnding> {
   const { clock, signal } = context
   const since = clock.now()
   let [last, heardAt] = [first, since]
   const watch = watchRun(context, run)
-  const read = (): Probe<Ending> => {
+  const read = (): Probe<TestRunEnding> => {
     if (hasEnded(last)) return { done: { last } }
     const stopped = watch(last)
     const isLate = last.phase === 'Pending' && clock.now() - since > PENDING_SECONDS * 1000
@@ -225,7 +228,7 @@ async function waitForEnd({ context, run, servers }: Options, first: TestProgres
 const CANCELLED_SECONDS = 40
 
 /** Also after a cancellation. A failure here must not hide the verdict: the server that started the run then deletes it later. */
-async function cleanUp({ context, run, servers }: Options): Promise<void> {
+async function cleanUp({ context, run, servers }: TestRunOptions): Promise<void> {
   const limit = context.signal.aborted ? { deadline: context.clock.now() + CANCELLED_SECONDS * 1000 } : {}
   try {
     await queryAnyNode(context, { ...stopScript(run), isCleanup: context.signal.aborted, ...limit }, servers)

@@ -84,7 +84,7 @@ export const CAUSES = [
 ] as const
 
 /** These fields link a finding to the deeper one that explains it, so that one cause gives one finding. */
-interface Origin {
+interface FailureOrigin {
   /**
    * The nodes that the finding is about, if a deeper fault of all of them would explain it entirely. An entry with several nodes is explained by any one of
    * them, such as a connection by its two ends.
@@ -108,7 +108,7 @@ interface Settling {
   readonly settlesWithin?: number
 }
 
-export interface FailOptions extends Origin, ListedFailures, Settling {
+export interface FailOptions extends FailureOrigin, ListedFailures, Settling {
   /** The check found no fault, but could not find out whether there is one. */
   readonly undecided?: true
   /** A setting is wrong, so the check is not retried. */
@@ -117,7 +117,7 @@ export interface FailOptions extends Origin, ListedFailures, Settling {
   readonly isAnswered?: true
 }
 
-interface WarnOptions extends Origin, ListedFailures, Settling {
+interface WarnOptions extends FailureOrigin, ListedFailures, Settling {
   /** The warning usually clears by itself, so it is retried like a failure of a check that settles. */
   readonly temporary?: true
   /** The cluster works, but may not survive a loss that it should. Without this a warning is advice only. */
@@ -129,16 +129,16 @@ interface WithRemedy extends Details {
   readonly code: Lowercase<string>
   readonly remedy: string
   /** Its parts, if it has several. */
-  readonly faults?: readonly Pick<Problem, 'detail' | 'remedy' | 'concerns'>[]
+  readonly faults?: readonly Pick<CheckProblem, 'detail' | 'remedy' | 'concerns'>[]
 }
 
 /** `skip` needs a reason, which is its detail. */
 export type Verdict =
   | (Details & { readonly status: 'pass' })
   | (Details & Pick<Finding, 'skipReason'> & { readonly status: 'skip'; readonly wayOut?: string })
-  | Problem
+  | CheckProblem
 
-export type Problem =
+export type CheckProblem =
   | (WithRemedy & FailOptions & { readonly status: 'fail' })
   | (WithRemedy & WarnOptions & { readonly status: 'warn' })
 
@@ -162,20 +162,20 @@ export const notRun = (reason: string, wayOut: string): Skipped => ({
 })
 
 export function fail(
-  code: Problem['code'],
+  code: CheckProblem['code'],
   detail: string,
   remedy: string,
   more?: More & FailOptions,
-): Problem {
+): CheckProblem {
   return { status: 'fail', code, detail, remedy, ...more }
 }
 
 export function warn(
-  code: Problem['code'],
+  code: CheckProblem['code'],
   detail: string,
   remedy: string,
   more?: More & WarnOptions,
-): Problem {
+): CheckProblem {
   return { status: 'warn', code, detail, remedy, ...more }
 }
 

@@ -1,8 +1,8 @@
 import { distinct } from '../../../runtime/distinct.ts'
-import type { Problem } from './check.ts'
+import type { CheckProblem } from './check.ts'
 
 /** One verdict for several failures, or for several warnings; undefined for none. The first gives its code and its kind of cause. */
-export function joinProblems(all: readonly Problem[]): Problem | undefined {
+export function joinProblems(all: readonly CheckProblem[]): CheckProblem | undefined {
   // What could not be found out adds little to a fault that was, so it moves to the evidence.
   const decided = all.filter((one) => !(one.status === 'fail' && one.undecided))
   const shown = decided.length ? decided : all

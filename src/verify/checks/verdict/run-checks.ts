@@ -5,7 +5,7 @@ import type { CheckContext } from '../probes/check-context.ts'
 import { type Facts, gatherFacts } from '../probes/facts.ts'
 import { NoAnswerError } from '../probes/query-nodes.ts'
 import { testNamespace } from '../test-pods/test-pods.ts'
-import { type Check, fail, type Problem, type Verdict } from './check.ts'
+import { type Check, type CheckProblem, fail, type Verdict } from './check.ts'
 import { followCauses } from './follow-causes.ts'
 
 /** A check, and its result. */
@@ -107,7 +107,7 @@ export async function runCheck(check: Check, facts: Facts): Promise<CheckResult>
 }
 
 /** The verdict of a check that has thrown. @throws the reason, if the run was cancelled */
-export function couldNotRun(error: unknown, { signal }: CheckContext): Problem {
+export function couldNotRun(error: unknown, { signal }: CheckContext): CheckProblem {
   signal.throwIfAborted()
   const on = error instanceof NoAnswerError ? { on: error.nodes } : {}
   return fail('could-not-run', `could not run: ${firstLineOf(error)}`, hintOf(error) || NO_RESULT, {

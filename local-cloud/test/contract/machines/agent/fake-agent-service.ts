@@ -35,7 +35,7 @@ interface Queued {
 }
 
 /** A failure instead of a successful response; `away` closes the connection. */
-type Trouble = { status: number; code: string } | 'away'
+type ServiceFailure = { status: number; code: string } | 'away'
 
 const LONGEST_POLL_MS = 3_000
 
@@ -69,7 +69,7 @@ export function createFakeAgentService() {
   const seen: Seen[] = []
   const channels: Channel[] = []
   const wake = new Set<() => void>()
-  const troubles = new Map<string, Trouble>()
+  const troubles = new Map<string, ServiceFailure>()
   const answers: Record<string, object> = {}
 
   const endPolls = () => {

@@ -1,7 +1,7 @@
 import type * as z from 'zod'
 import type { LocalCloud } from '../../../../../local-cloud/client.ts'
 import type { defaultCounts } from '../../../../decisions/settings/topology.ts'
-import type { Call } from '../../../../entry/cli/commands.ts'
+import type { CommandCall } from '../../../../entry/cli/commands.ts'
 import { openScreen } from '../../../../entry/cli/output.ts'
 import { printError } from '../../../../entry/cli/printer.ts'
 import { type Ending, openSession, runAction, type Session } from '../../../../entry/cli/run-action.ts'
@@ -13,14 +13,14 @@ import type { localInputs } from './local-inputs.ts'
 
 /** What all steps of the command `local` share. */
 export interface Stage {
-  readonly call: Call
+  readonly call: CommandCall
   readonly options: z.output<z.ZodObject<typeof localInputs>> & ReturnType<typeof defaultCounts>
   readonly cloud: LocalCloud
   readonly signal: AbortSignal
   readonly directory: string
 }
 
-export interface Run {
+export interface LocalRun {
   readonly ending: Ending
   readonly session: Session
   readonly phases: ReturnType<Screen['end']>
@@ -35,7 +35,7 @@ export async function runStep(
   { call, signal, directory }: Stage,
   action: ActionDefinition,
   values: Record<string, string>,
-): Promise<Run> {
+): Promise<LocalRun> {
   const inputs = parseInputs(action.inputs, values)
   const session = openSession({ env: process.env, directory, hasPostStep: false })
   const screen = openScreen(call, withoutCosts)

@@ -1,7 +1,7 @@
 import { print } from '../../../../entry/cli/output.ts'
 import { inviteMachines } from '../../../../operations/single-phase/definition.ts'
 import { awsClients } from '../../../../platform/aws/clients.ts'
-import { type Run, runStep, type Stage } from './local-step.ts'
+import { type LocalRun, runStep, type Stage } from './local-step.ts'
 import { FLOATING_ADDRESS, joinOwnMachines, startTailnet } from './own-machines.ts'
 
 /** Small machines only draw a warning, because all of them share this host's memory and disk. */
@@ -31,7 +31,7 @@ export async function settingsOnSite({ options, cloud, call }: Stage): Promise<R
 export async function inviteOwnMachines(
   stage: Stage,
   settings: Readonly<Record<string, string>>,
-): Promise<Run> {
+): Promise<LocalRun> {
   const { options, cloud, call } = stage
   const { name, servers, agents, topology } = options
   const balancers = topology === 'datacenter' ? 2 : 0

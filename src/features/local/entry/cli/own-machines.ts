@@ -13,10 +13,10 @@ export const FIRST_MACHINE = '192.168.10.11'
 
 const KEY_PARAMETER = '/edge/tailscale-key'
 
-type Cloud = { endpoint: string } & Pick<AwsClients, 'ssm'>
+type LocalSsm = { endpoint: string } & Pick<AwsClients, 'ssm'>
 
 /** Starts a Tailscale control server, and stores an auth key. Without the real Tailscale there is a plain tunnel, which accepts any key. */
-export async function startTailnet({ endpoint, ssm }: Cloud) {
+export async function startTailnet({ endpoint, ssm }: LocalSsm) {
   const server = await startHeadscale(endpoint)
   const value = server?.key ?? 'plain-tunnel'
   await ensureSecret(ssm, {
@@ -34,7 +34,7 @@ export async function startTailnet({ endpoint, ssm }: Cloud) {
 
 /** Creates machines outside EC2 on the local cloud, and runs the command from invite-machines on each. */
 export async function joinOwnMachines(
-  { endpoint, ssm }: Cloud,
+  { endpoint, ssm }: LocalSsm,
   cluster: string,
   counts: Readonly<Record<MachineRole, number>>,
 ): Promise<void> {

@@ -10,13 +10,13 @@ export const realClusterHint = (typed = typedCommand) =>
 
   ${typed(REAL_CLUSTER)}`
 
-type Values = Readonly<Record<string, string>>
+type OptionValues = Readonly<Record<string, string>>
 
 /**
  * How to get the usual numbers of nodes, which earlier releases also gave to `--keep --rke2`; undefined if the user chose the size.
  * @param used the typed options, with the defaults of a small cluster
  */
-export function largerClusterHint(typed: Values, used: Values): string | undefined {
+export function largerClusterHint(typed: OptionValues, used: OptionValues): string | undefined {
   const options = Object.entries(defaultCounts({}))
     .filter(([role]) => role in used && !(role in typed))
     .map(([role, count]) => `--${role} ${count}`)

@@ -20,7 +20,7 @@ import { previewSpec, readRequest } from '../../../../context/read-spec.ts'
 import { flag } from '../../../../decisions/values/values.ts'
 import { selectCluster } from '../../../../entry/actions/job-cluster.ts'
 import { cancelledBySignals } from '../../../../entry/cli/cancel.ts'
-import type { Call } from '../../../../entry/cli/commands.ts'
+import type { CommandCall } from '../../../../entry/cli/commands.ts'
 import { exitCodeOf, exitCodes } from '../../../../entry/cli/exit-codes.ts'
 import { columnsOf, print, printFiles, printRecord } from '../../../../entry/cli/output.ts'
 import { renderTimeline } from '../../../../entry/cli/screen/render.ts'
@@ -38,7 +38,7 @@ import { accountOf, programOfCloud } from '../detached-cloud.ts'
 import { planLocalCloud } from '../plan-local-cloud.ts'
 import { hasMachines, keepCluster } from './keep-cluster.ts'
 import { localClusterInputs, localInputs } from './local-inputs.ts'
-import { type Run, runStep, type Stage } from './local-step.ts'
+import { type LocalRun, runStep, type Stage } from './local-step.ts'
 import { inviteOwnMachines, settingsOnSite } from './local-topology.ts'
 import { largerClusterHint, REAL_CLUSTER, realClusterHint } from './real-cluster-hint.ts'
 
@@ -49,7 +49,7 @@ interface Result {
 }
 
 /** Creates, verifies and deletes a cluster on this machine, and checks that nothing is left. */
-export async function runLocal(typed: Call): Promise<number> {
+export async function runLocal(typed: CommandCall): Promise<number> {
   assertLinux(` With an AWS account, you can run this instead: ${typedCommand('up demo --teardown always')}`)
   const call = withLocalDefaults(typed)
   const given = parseInputs(z.object(localInputs), call.values)
@@ -97,12 +97,13 @@ export async function runLocal(typed: Call): Promise<number> {
 }
 
 /** `--keep --rke2` is the command line's `cloud: local`. Other runs test rke2-action itself, or a cluster's settings. */
-const isForWorkloads = ({ values }: Call) => flag.safeParse(values['keep']).data === true && 'rke2' in values
+const isForWorkloads = ({ values }: CommandCall) =>
+  flag.safeParse(values['keep']).data === true && 'rke2' in values
 
 /** The local cloud's S3 keeps container images in its state directory, which is otherwise in memory. */
-const needsDisk = (call: Call) => isForWorkloads(call) || 'images' in call.values
+const needsDisk = (call: CommandCall) => isForWorkloads(call) || 'images' in call.values
 
-function withLocalDefaults(call: Call): Call {
+function withLocalDefaults(call: CommandCall): CommandCall {
   const { values } = call
   const testsCluster = (values['drills'] ?? 'none') !== 'none' || values['profile'] === 'full'
   if (!isForWorkloads(call) || testsCluster || (values['topology'] ?? 'cloud') !== 'cloud') return call
@@ -121,7 +122,7 @@ const typedOptions = () => process.argv.slice(process.argv[2] === 'local' ? 3 : 
 
 /** The command line of the local cloud. */
 export const cloudFlags = async (
-  call: Call,
+  call: CommandCall,
   options: Parsed<Stage['options']>,
   internet: boolean,
   signal: AbortSignal,
@@ -176,7 +177,7 @@ async function onCloud(stage: Stage): Promise<Result> {
   return resultOf([up, down], exitCode || exitCodeOf(down.ending, down.session, signal))
 }
 
-function resultOf(runs: readonly Run[], exitCode: number): Result {
+function resultOf(runs: readonly LocalRun[], exitCode: number): Result {
   const failed = runs.map(({ ending }) => ending).find((ending) => ending.failed)
   return {
     exitCode,
@@ -186,7 +187,7 @@ function resultOf(runs: readonly Run[], exitCode: number): Result {
 }
 
 /** Most other outputs are paths and addresses, which end with the cluster. */
-const outputsOf = ({ session }: Run): Result['outputs'] =>
+const outputsOf = ({ session }: LocalRun): Result['outputs'] =>
   Object.fromEntries([...session.outputs].filter(([name]) => name === 'verdict' || name === 'residue'))
 
 /** Makes this process use the local cloud only, whatever AWS account, profile or proxy the user has configured. */
