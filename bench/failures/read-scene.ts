@@ -12,8 +12,8 @@ import { required } from '../../src/runtime/required.ts'
 const { env, argv } = process
 required(enterJobCloud(env), 'the local cloud of the job')
 const recording = required(findRecording(env, readJobClusters(env)[0]?.name ?? ''), 'the recording')
-const kit = { env, log: fileLog(() => {}), clock: systemClock, signal: new AbortController().signal }
-const context = openContext(recording, kit)
+const io = { env, log: fileLog(() => {}), clock: systemClock, signal: new AbortController().signal }
+const context = openContext(recording, io)
 const { servers } = await context.nodes()
 const scene = await readScene(context, servers, { ...QUERY, logsOf: recording.logsOf, recording })
 writeFileSync(required(argv[2], 'the file'), JSON.stringify(scene))

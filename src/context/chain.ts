@@ -5,7 +5,7 @@ import { knownOf, pick } from '../decisions/settings/kept-settings.ts'
 import type { Chain, JobCluster } from '../platform/github/job-files.ts'
 import { readJobClusters, updateJobCluster } from '../platform/github/job-records.ts'
 import type { Env } from '../platform/github/job-store.ts'
-import type { Kit } from '../runtime/define-action.ts'
+import type { ActionIo } from '../runtime/define-action.ts'
 import { distinct } from '../runtime/distinct.ts'
 import { type Given, NOT_GIVEN } from '../runtime/inputs.ts'
 import type { Context } from './context.ts'
@@ -75,7 +75,7 @@ const CONTINUED = {
 } as const
 
 /** In a post step: warns once about settings that wait for a step which this job has not run. */
-export function endChain(cluster: string, { env, log }: Kit, hasSucceeded: boolean): void {
+export function endChain(cluster: string, { env, log }: ActionIo, hasSucceeded: boolean): void {
   const { chain } = readJobClusters(env).find(({ name }) => name === cluster) ?? {}
   if (!chain?.waiting?.length) return
   if (hasSucceeded)

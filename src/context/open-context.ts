@@ -8,15 +8,15 @@ import { findBalancer } from '../platform/balancer/find-balancer.ts'
 import { runIdentity } from '../platform/github/run-identity.ts'
 import { findMachines } from '../platform/machines/find-machines.ts'
 import { ssmRunner } from '../platform/nodes/ssm-runner.ts'
-import type { Kit } from '../runtime/define-action.ts'
+import type { ActionIo } from '../runtime/define-action.ts'
 import { UserError } from '../runtime/errors.ts'
 import { DETAIL } from '../runtime/events.ts'
 import type { ClusterRef, Context } from './context.ts'
 
-export type ContextKit = Pick<Kit, 'log' | 'clock' | 'signal' | 'env'>
+export type ContextIo = Pick<ActionIo, 'log' | 'clock' | 'signal' | 'env'>
 
 /** The region of the input `aws-region`, or of the job. @throws UserError when neither is set */
-export function regionOf(input: string | undefined, env: Kit['env']): string {
+export function regionOf(input: string | undefined, env: ActionIo['env']): string {
   const own = currentCloud().region
   if (own && input && input !== own)
     throw new UserError(`aws-region: the local cloud has only the region ${own}`, {
@@ -29,7 +29,7 @@ export function regionOf(input: string | undefined, env: Kit['env']): string {
 }
 
 /** Masks passwords in URLs. The log has them as typed, and a program may print them decoded. */
-function maskPasswords(urls: readonly (string | undefined)[], log: Kit['log']): void {
+function maskPasswords(urls: readonly (string | undefined)[], log: ActionIo['log']): void {
   const passwords = urls.flatMap((url) => (url && new URL(url).password) || [])
   for (const password of passwords)
     for (const one of new Set([password, decodeURIComponent(password)])) log.secret(one)
@@ -40,7 +40,7 @@ function maskPasswords(urls: readonly (string | undefined)[], log: Kit['log']): 
 }
 
 /** The context of an operation that needs no cluster's settings. @param region the input `aws-region` */
-export const openAccount = (region: string | undefined, { log, clock, signal, env }: ContextKit) => ({
+export const openAccount = (region: string | undefined, { log, clock, signal, env }: ContextIo) => ({
   aws: awsClients(regionOf(region, env)),
   run: runIdentity(env),
   clock,
@@ -52,8 +52,8 @@ type ContextSettings = ClusterRef &
   Partial<Pick<ClusterSpec, 'awsRegion' | 'artifactUrl' | 'channelUrl' | 'addressUrl' | 'timeout'>>
 
 /** The context of a spec, with clients for AWS and the nodes. */
-export function openContext<Spec extends ContextSettings>(spec: Spec, kit: ContextKit): Context<Spec> {
-  const { log, clock, signal, env } = kit
+export function openContext<Spec extends ContextSettings>(spec: Spec, io: ContextIo): Context<Spec> {
+  const { log, clock, signal, env } = io
   maskPasswords([spec.artifactUrl, spec.channelUrl, spec.addressUrl], log)
   const aws = awsClients(regionOf(spec.awsRegion, env), { clock, signal })
   return {

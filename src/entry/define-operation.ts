@@ -1,6 +1,6 @@
 import type * as z from 'zod'
 import type { Operation, Plan } from '../operations/frame/operation.ts'
-import type { ActionDefinition, EndedStep, Kit } from '../runtime/define-action.ts'
+import type { ActionDefinition, ActionIo, EndedStep } from '../runtime/define-action.ts'
 import type { Parsed } from '../runtime/inputs.ts'
 import type { Command, CommandCall } from './cli/commands.ts'
 
@@ -34,13 +34,13 @@ export const defineOperation = <Inputs extends z.ZodObject, Output extends strin
 export async function runInFrame<Inputs extends Parsed, Planned extends Plan, Output extends string>(
   operation: Operation<Inputs, Planned, Output>,
   inputs: NoInfer<Inputs>,
-  kit: Kit<NoInfer<Output>>,
+  io: ActionIo<NoInfer<Output>>,
 ): Promise<Planned> {
   const { withLocalMirror } = await import('../features/local/context/local-mirror.ts')
   const { operate } = await import('../operations/frame/operate.ts')
-  return operate(operation, await withLocalMirror(inputs, kit), kit)
+  return operate(operation, await withLocalMirror(inputs, io), io)
 }
 
 /** The post step of an operation that runs in the frame. */
-export const endJob = async (kit: Kit<string>, step: EndedStep): Promise<void> =>
-  (await import('../operations/frame/end-job.ts')).endJob(kit, step)
+export const endJob = async (io: ActionIo<string>, step: EndedStep): Promise<void> =>
+  (await import('../operations/frame/end-job.ts')).endJob(io, step)

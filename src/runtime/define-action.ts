@@ -4,7 +4,7 @@ import type { Parsed } from './inputs.ts'
 import type { Log } from './log.ts'
 
 /** What an action uses of its runner: log, outputs, environment, summary. */
-export interface Kit<Output extends string = never> {
+export interface ActionIo<Output extends string = never> {
   log: Log
   clock: Clock
   /** Aborted by SIGINT or SIGTERM, with a UserError as the reason. */
@@ -59,12 +59,12 @@ export interface ActionDefinition<Inputs extends z.ZodObject = z.ZodObject, Outp
   withoutName?: WithoutName
   outputs: Readonly<Record<Output, string>>
   /** The step itself. Whatever it throws, an Error or not, fails the step. */
-  run(inputs: Parsed<z.output<Inputs>>, kit: Kit<NoInfer<Output>>): Promise<unknown>
+  run(inputs: Parsed<z.output<Inputs>>, io: ActionIo<NoInfer<Output>>): Promise<unknown>
   /** Runs in the job's post step, also if the job is cancelled. */
-  post?(kit: Kit<string>, step: EndedStep): Promise<void>
+  post?(io: ActionIo<string>, step: EndedStep): Promise<void>
 }
 
-/** Types of an action's inputs and kit, for the function that runs it. */
+/** Types of an action's inputs and ActionIo, for the function that runs it. */
 export type InputsOf<Action> =
   Action extends ActionDefinition<infer Inputs, never> ? Parsed<z.output<Inputs>> : never
-export type KitOf<Action extends { outputs: object }> = Kit<keyof Action['outputs'] & string>
+export type IoOf<Action extends { outputs: object }> = ActionIo<keyof Action['outputs'] & string>

@@ -5,7 +5,7 @@ import * as core from '@actions/core'
 import { advice } from './advice.ts'
 import { attempt } from './attempt.ts'
 import { systemClock } from './clock.ts'
-import type { ActionDefinition, Kit } from './define-action.ts'
+import type { ActionDefinition, ActionIo } from './define-action.ts'
 import { briefOf, describeError, JobFailure, placesOfError, summarizeError, UserError } from './errors.ts'
 import { readInputs } from './inputs.ts'
 import { createLog } from './log.ts'
@@ -21,8 +21,8 @@ const runnerLog = createRunnerLog(secrets)
 
 /** The one place that reads inputs, sets outputs and decides the exit. Anything thrown, an Error or not, fails the step. */
 export async function main(action: ActionDefinition, step: 'main' | 'post' = 'main'): Promise<void> {
-  const kit = createKit()
-  await (step === 'post' ? runPost(action, kit) : runAction(action, kit))
+  const io = createIo()
+  await (step === 'post' ? runPost(action, io) : runAction(action, io))
   // Keep-alive sockets of the AWS clients would hold the process for seconds after its work is done.
   process.exit()
 }
@@ -30,29 +30,29 @@ export async function main(action: ActionDefinition, step: 'main' | 'post' = 'ma
 // Lets the post step know that the main step ended. A killed step saves nothing.
 const ENDED = 'ended'
 
-async function runAction(action: ActionDefinition, kit: Kit<string>): Promise<void> {
+async function runAction(action: ActionDefinition, io: ActionIo<string>): Promise<void> {
   try {
-    await action.run(readInputs(action.inputs, process.env), kit)
+    await action.run(readInputs(action.inputs, process.env), io)
   } catch (error) {
     conclude('error', error)
     process.exitCode = core.ExitCode.Failure
-    if ('failure' in action.outputs) setFailureOutput(action, error, kit)
+    if ('failure' in action.outputs) setFailureOutput(action, error, io)
   }
-  if (action.post && !kit.signal.aborted) kit.state.save(ENDED, 'true')
+  if (action.post && !io.signal.aborted) io.state.save(ENDED, 'true')
 }
 
 const MAX_FAILURE = 1_000
 
-function setFailureOutput({ id }: ActionDefinition, error: unknown, kit: Kit<string>): void {
+function setFailureOutput({ id }: ActionDefinition, error: unknown, io: ActionIo<string>): void {
   const cause = secrets.redact(briefOf(error)).replace(/\s+/g, ' ')
   // The runner's disk may be full, which the step has just reported.
-  attempt(() => kit.output('failure', `${id}: ${cause}`.slice(0, MAX_FAILURE)))
+  attempt(() => io.output('failure', `${id}: ${cause}`.slice(0, MAX_FAILURE)))
 }
 
 /** An error of a post step is reported as a warning, and fails the job only when it is a JobFailure. */
-async function runPost(action: ActionDefinition, kit: Kit<string>): Promise<void> {
+async function runPost(action: ActionDefinition, io: ActionIo<string>): Promise<void> {
   try {
-    await action.post?.(kit, { ended: kit.state.get(ENDED) === 'true' })
+    await action.post?.(io, { ended: io.state.get(ENDED) === 'true' })
   } catch (error) {
     const failsJob = error instanceof JobFailure
     conclude(failsJob ? 'error' : 'warning', error)
@@ -68,7 +68,7 @@ const conclude = (level: 'error' | 'warning', error: unknown) =>
     placesOfError(error),
   )
 
-function createKit(): Kit<string> {
+function createIo(): ActionIo<string> {
   return {
     log: createLog(runnerLog, systemClock.now),
     clock: systemClock,

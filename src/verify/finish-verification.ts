@@ -4,7 +4,7 @@ import { allNodes } from '../decisions/state/nodes.ts'
 import { holdOnFailure } from '../phases/lifetime/hold.ts'
 import { states } from '../platform/github/job-files.ts'
 import { endsSoon, lastLinesOf, stopProcess } from '../runtime/background-process.ts'
-import type { Kit } from '../runtime/define-action.ts'
+import type { ActionIo } from '../runtime/define-action.ts'
 import { UserError } from '../runtime/errors.ts'
 import { step } from '../runtime/next-step.ts'
 import { waitFor } from '../runtime/wait-for.ts'
@@ -25,19 +25,19 @@ import {
   verifyRequested,
 } from './verification-request.ts'
 
-type ReportKit = Kit<ReportOutput>
+type ReportIo = ActionIo<ReportOutput>
 
 /** Whether the step has started a verification in the background that has no verdict yet. */
-export const awaitsVerdict = (kit: Pick<Kit, 'state'>): boolean => Boolean(states.verification.get(kit))
+export const awaitsVerdict = (io: Pick<ActionIo, 'state'>): boolean => Boolean(states.verification.get(io))
 
 /**
  * Waits for the verification that the step has started in the background, and publishes its report. If its process was killed, the
  * cluster is verified now.
  * @throws UserError when the verdict is not pass, or there is none
  */
-export async function finishVerification(given: ReportKit): Promise<void> {
-  const kit = { ...given, log: given.log.scoped('verify-ha') }
-  const directory = states.verification.get(kit) ?? ''
+export async function finishVerification(given: ReportIo): Promise<void> {
+  const io = { ...given, log: given.log.scoped('verify-ha') }
+  const directory = states.verification.get(io) ?? ''
   const request = readRequest(directory)
   try {
     if (!request)
@@ -45,43 +45,39 @@ export async function finishVerification(given: ReportKit): Promise<void> {
         code: 'verification-deleted',
         hint: `Keep that directory, or set wait-for: verified. To verify the cluster now, run ${step('verify-ha')}.`,
       })
-    await runSteps([() => publishVerdict(directory, request, kit), ...holdOnFailure(contextOf(request, kit))])
+    await runSteps([() => publishVerdict(directory, request, io), ...holdOnFailure(contextOf(request, io))])
   } finally {
-    await stopVerification(kit)
+    await stopVerification(io)
   }
 }
 
-async function publishVerdict(
-  directory: string,
-  request: VerificationRequest,
-  kit: ReportKit,
-): Promise<void> {
-  const report = await reportOf(directory, request, kit)
-  if (report.verdict === 'fail' && !allNodes(await contextOf(request, kit).nodes()).length)
+async function publishVerdict(directory: string, request: VerificationRequest, io: ReportIo): Promise<void> {
+  const report = await reportOf(directory, request, io)
+  if (report.verdict === 'fail' && !allNodes(await contextOf(request, io).nodes()).length)
     throw new UserError(`${request.cluster} was deleted before it was verified, so there is no verdict`, {
       code: 'cluster-deleted',
       hint: 'Another run or a person deleted it. This run’s own teardown waits for the verdict.',
     })
-  await publishReport(report, kit, request.paths)
+  await publishReport(report, io, request.paths)
 }
 
-async function reportOf(directory: string, request: VerificationRequest, kit: ReportKit): Promise<Report> {
-  const outcome = await awaitOutcome(directory, request, kit)
-  kit.log.info(`log of the background verification:\n${lastLinesOf(logOf(directory), Infinity)}`)
+async function reportOf(directory: string, request: VerificationRequest, io: ReportIo): Promise<Report> {
+  const outcome = await awaitOutcome(directory, request, io)
+  io.log.info(`log of the background verification:\n${lastLinesOf(logOf(directory), Infinity)}`)
   if (outcome && 'report' in outcome) return outcome.report
-  kit.log.warning(
+  io.log.warning(
     `the background verification ${outcome ? 'failed' : 'was killed or crashed'}: verifying ${request.cluster} now`,
   )
-  return await verifyRequested(request, kit)
+  return await verifyRequested(request, io)
 }
 
 const awaitOutcome = (
   directory: string,
   request: VerificationRequest,
-  kit: Pick<Kit, 'log' | 'clock' | 'signal'>,
+  io: Pick<ActionIo, 'log' | 'clock' | 'signal'>,
 ): Promise<VerificationOutcome | undefined> =>
   waitFor({
-    ...kit,
+    ...io,
     what: `the verdict on ${request.cluster}`,
     withinSeconds: longestSeconds(request),
     next: `Set a longer timeout, or run ${step('verify-ha')}.`,
@@ -92,7 +88,7 @@ const awaitOutcome = (
   })
 
 /** Stops the verification, if it still runs, and deletes its files: a cancelled job has no verdict. */
-export async function stopVerification({ state }: Pick<Kit, 'state'>): Promise<void> {
+export async function stopVerification({ state }: Pick<ActionIo, 'state'>): Promise<void> {
   const directory = states.verification.get({ state })
   if (!directory) return
   const started = readProcess(directory)
@@ -109,10 +105,10 @@ export async function stopVerification({ state }: Pick<Kit, 'state'>): Promise<v
  */
 export async function awaitEarlierVerifications(
   cluster: string,
-  kit: Pick<Kit, 'log' | 'clock' | 'signal' | 'tempDirectory'>,
+  io: Pick<ActionIo, 'log' | 'clock' | 'signal' | 'tempDirectory'>,
 ): Promise<void> {
-  for (const directory of findDirectories(cluster, kit.tempDirectory)) {
+  for (const directory of findDirectories(cluster, io.tempDirectory)) {
     const request = readRequest(directory)
-    if (request) await awaitOutcome(directory, request, kit)
+    if (request) await awaitOutcome(directory, request, io)
   }
 }

@@ -1,7 +1,7 @@
 import type { Context } from '../context/context.ts'
 import type { ClusterNode } from '../decisions/state/nodes.ts'
 import { compareVersions } from '../decisions/values/compare-versions.ts'
-import type { Kit } from '../runtime/define-action.ts'
+import type { ActionIo } from '../runtime/define-action.ts'
 import { firstLineOf } from '../runtime/errors.ts'
 import type { NodeState, RunEvent } from '../runtime/events.ts'
 import type { Log } from '../runtime/log.ts'
@@ -45,10 +45,10 @@ export interface MeasuredChange {
 export async function measureChange(
   context: Context,
   { name, writer, leaving = [], inputs, paths, versions, restartsServer = false }: MeasuredChange,
-  kit: Kit<ReportOutput>,
+  io: ActionIo<ReportOutput>,
   work: (context: Context) => Promise<void>,
 ): Promise<Report> {
-  const options = trafficOptions(inputs, kit)
+  const options = trafficOptions(inputs, io)
   const checks = { ...checkContextOf(context), probe: options.probe }
   const staying = (await context.nodes()).servers.filter(
     (one) => !leaving.some((node) => node.name === one.name),
@@ -95,7 +95,7 @@ export async function measureChange(
       `stopped: ${firstLineOf(error)}`,
       'The error message says how to continue.',
     )
-    await publishFiles(await report(stopped, false), kit, paths)
+    await publishFiles(await report(stopped, false), io, paths)
     throw error
   }
   return report(pass(`no accepted write was lost, and ${measured} stayed within the limits`), true)

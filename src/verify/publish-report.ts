@@ -3,7 +3,7 @@ import { dirname, join } from 'node:path'
 import { redactFields } from '../decisions/values/redact-values.ts'
 import { jobFiles } from '../platform/github/job-files.ts'
 import { jobRedaction } from '../platform/github/job-secrets.ts'
-import type { Kit } from '../runtime/define-action.ts'
+import type { ActionIo } from '../runtime/define-action.ts'
 import { UserError } from '../runtime/errors.ts'
 import { compare } from './report/changes.ts'
 import { caveatsOf, describeFailures, headlineOf } from './report/conclusion.ts'
@@ -30,7 +30,7 @@ export type ReportOutput =
 
 const FREE_TEXT = ['detail', 'summary', 'facts', 'remedy', 'evidence', 'untested', 'why', 'what']
 
-type PublishKit = Pick<Kit<ReportOutput>, 'log' | 'output' | 'summary' | 'tempDirectory'>
+type PublishIo = Pick<ActionIo<ReportOutput>, 'log' | 'output' | 'summary' | 'tempDirectory'>
 
 /**
  * Writes a report to its files, the outputs, the job summary and the log, before it fails the step.
@@ -38,32 +38,32 @@ type PublishKit = Pick<Kit<ReportOutput>, 'log' | 'output' | 'summary' | 'tempDi
  */
 export async function publishReport(
   found: Report,
-  kit: PublishKit & Pick<Kit, 'env'>,
+  io: PublishIo & Pick<ActionIo, 'env'>,
   paths: ReportPaths = {},
   errorOf = failedVerdict,
 ): Promise<void> {
   // A cluster that existed may run an application with this job's secrets.
-  const report = redactFields(compare(found, paths['compare-with']), FREE_TEXT, jobRedaction(kit.env))
-  kit.output('verdict', report.verdict)
-  kit.output('caveats', caveatsOf(report).join('; '))
-  kit.output('skipped-gates', skippedGates(report).join(', '))
+  const report = redactFields(compare(found, paths['compare-with']), FREE_TEXT, jobRedaction(io.env))
+  io.output('verdict', report.verdict)
+  io.output('caveats', caveatsOf(report).join('; '))
+  io.output('skipped-gates', skippedGates(report).join(', '))
   const verdict = describeFailures(report)
   const hadDrill = report.findings.some(({ kind, status }) => kind === 'drill' && status !== 'skip')
   const noted = jobFiles.verdict(report.cluster)
-  const earlier = noted.tryRead(kit.env)
+  const earlier = noted.tryRead(io.env)
   // A pass replaces an earlier failure.
   if (verdict || hadDrill || earlier)
-    noted.tryWrite(kit.env, {
+    noted.tryWrite(io.env, {
       verdict: verdict || undefined,
       hadDrill: hadDrill || Boolean(earlier?.hadDrill),
     })
-  const { path, fault, faults } = await publishFiles(report, kit, paths)
+  const { path, fault, faults } = await publishFiles(report, io, paths)
   // The report may have gone to /dev/stdout, which can't be read again.
   const isFile = !fault && (await stat(path)).isFile()
-  logReport(report, kit.log, isFile)
+  logReport(report, io.log, isFile)
   const unwritten = [...(fault ? [fault] : []), ...faults]
   if (report.verdict === 'pass' && !unwritten.length) return
-  for (const fault of unwritten) kit.log.error(fault)
+  for (const fault of unwritten) io.log.error(fault)
   if (report.verdict === 'pass')
     throw new UserError(unwritten.join('\n'), {
       code: 'report-unwritable',
@@ -80,20 +80,20 @@ const failedVerdict = (report: Report) =>
   })
 
 /** Writes the files of a report and the job summary, and sets the outputs with their paths. */
-export async function publishFiles(report: Report, kit: PublishKit, paths: ReportPaths) {
-  const written = await writeReport(report, kit, paths)
+export async function publishFiles(report: Report, io: PublishIo, paths: ReportPaths) {
+  const written = await writeReport(report, io, paths)
   const log = report.findings.find(({ requestLog }) => requestLog)?.requestLog
-  if (!written.fault) kit.output('report-path', written.path)
-  if (written.page) kit.output('html-path', written.page)
-  if (log) kit.output('requests-path', dirname(log))
-  await kit.summary(reportMarkdown(report))
+  if (!written.fault) io.output('report-path', written.path)
+  if (written.page) io.output('html-path', written.page)
+  if (log) io.output('requests-path', dirname(log))
+  await io.summary(reportMarkdown(report))
   return written
 }
 
 /** Writes the report as JSON, as a web page and, on request, as JUnit XML. @returns the paths, and the errors */
 export async function writeReport(
   report: Report,
-  { tempDirectory }: Pick<Kit, 'tempDirectory'>,
+  { tempDirectory }: Pick<ActionIo, 'tempDirectory'>,
   paths: ReportPaths,
 ): Promise<{ path: string; fault: string | undefined; page: string | undefined; faults: string[] }> {
   const path = paths['report-path'] ?? join(tempDirectory, 'ha-report.json')

@@ -5,7 +5,7 @@ import { dirname, join } from 'node:path'
 import { accountVariables } from '../platform/aws/account.ts'
 import { states } from '../platform/github/job-files.ts'
 import { systemClock } from '../runtime/clock.ts'
-import type { Kit } from '../runtime/define-action.ts'
+import type { ActionIo } from '../runtime/define-action.ts'
 import { describeError, UserError } from '../runtime/errors.ts'
 import { fileLog } from '../runtime/file-log.ts'
 import { surviveLostOutput } from '../runtime/lost-output.ts'
@@ -24,31 +24,31 @@ const verificationProgram = () => join(dirname(process.argv[1] ?? ''), '../verif
 /** Verifies the cluster while the next steps of the job run. The post step waits for the verdict: see finish-verification.ts. */
 export async function startVerification(
   request: VerificationRequest,
-  kit: Kit<'verdict'>,
+  io: ActionIo<'verdict'>,
   program = verificationProgram(),
 ): Promise<void> {
   const { cluster } = request
-  const directory = await createFiles(request, kit.tempDirectory)
+  const directory = await createFiles(request, io.tempDirectory)
   // From now on the job can't succeed without a verdict.
-  states.verification.save(kit, directory)
-  kit.output('verdict', 'pending')
-  if (kit.isWholeJob) await verifyHere(directory, kit)
+  states.verification.save(io, directory)
+  io.output('verdict', 'pending')
+  if (io.isWholeJob) await verifyHere(directory, io)
   else await startProcess(directory, program)
-  kit.log.notice(
-    `${cluster} is up, but not verified yet. The checks are running in the background. ${kit.isWholeJob ? 'The verdict follows at the end.' : `The job waits for the verdict at its end, and fails if it is not pass. Log: ${logOf(directory)}`}`,
+  io.log.notice(
+    `${cluster} is up, but not verified yet. The checks are running in the background. ${io.isWholeJob ? 'The verdict follows at the end.' : `The job waits for the verdict at its end, and fails if it is not pass. Log: ${logOf(directory)}`}`,
   )
-  await kit.summary(
+  await io.summary(
     `## ⏳ \`${cluster}\` is up\n\nIt was **not verified yet** when this step ended. The job waits for the verdict at its end, and fails if that is not pass.`,
   )
 }
 
 /** Verifies in this process, which lives until the job ends, so its signals and credentials apply. */
-async function verifyHere(directory: string, kit: Kit): Promise<void> {
+async function verifyHere(directory: string, io: ActionIo): Promise<void> {
   const log = logOf(directory)
   await writeProcess(directory, { pid: process.pid, mark: processMark(), log })
   const inFile = fileLog((line) => appendFileSync(log, line))
   // The verification writes its outcome even after an error. If that fails, the disk is full or its directory deleted.
-  void verifyInBackground(directory, { ...kit, log: inFile }).catch(() => undefined)
+  void verifyInBackground(directory, { ...io, log: inFile }).catch(() => undefined)
 }
 
 async function startProcess(directory: string, program: string): Promise<void> {
@@ -76,14 +76,14 @@ const VERIFICATION_DIRECTORY = 'RKE2_ACTION_VERIFICATION'
  */
 async function verifyInBackground(
   directory: string,
-  kit: Pick<Kit, 'log' | 'clock' | 'signal' | 'env'>,
+  io: Pick<ActionIo, 'log' | 'clock' | 'signal' | 'env'>,
   publish: (report: Report, request: VerificationRequest) => Promise<unknown> = async () => {},
 ): Promise<void> {
   const request = readRequest(directory)
   if (!request) return
-  const { log } = kit
+  const { log } = io
   const outcome = await writeOutcome(directory, async () => {
-    const report = await verifyRequested(request, { ...kit, log: log.scoped('verify-ha') })
+    const report = await verifyRequested(request, { ...io, log: log.scoped('verify-ha') })
     await publish(report, request)
     return report
   })
@@ -103,9 +103,9 @@ export async function runVerificationProcess(): Promise<void> {
     process.on(name, () =>
       over.abort(new UserError(`The verification was stopped (${name}).`, { code: 'cancelled' })),
     )
-  const kit = { log, clock: systemClock, signal: over.signal, env: process.env }
+  const io = { log, clock: systemClock, signal: over.signal, env: process.env }
   try {
-    await verifyInBackground(directory, kit, (report, { paths }) =>
+    await verifyInBackground(directory, io, (report, { paths }) =>
       writeReport(compare(report, paths['compare-with']), { tempDirectory: dirname(directory) }, paths),
     )
   } catch (error) {

@@ -1,5 +1,5 @@
 import type { Context } from '../context/context.ts'
-import { type ContextKit, openContext } from '../context/open-context.ts'
+import { type ContextIo, openContext } from '../context/open-context.ts'
 import { readRequest } from '../context/read-spec.ts'
 import { withStoredSettings } from '../context/resolve-settings.ts'
 import { withRenewedCredentials } from '../context/with-renewed-credentials.ts'
@@ -56,16 +56,16 @@ const givenOf = ({ cluster, region, whenBusy, holdOnFailure }: VerificationReque
     'hold-on-failure': holdOnFailure,
   })
 
-export const contextOf = (request: VerificationRequest, kit: ContextKit): Context =>
-  openContext(givenOf(request).spec, kit)
+export const contextOf = (request: VerificationRequest, io: ContextIo): Context =>
+  openContext(givenOf(request).spec, io)
 
 /** Verifies the cluster by the settings that it was created with. */
-export async function verifyRequested(request: VerificationRequest, kit: ContextKit): Promise<Report> {
+export async function verifyRequested(request: VerificationRequest, io: ContextIo): Promise<Report> {
   const { options, wanted, startedAt, reachedAt } = request
-  const context = await withStoredSettings(contextOf(request, kit), givenOf(request).requested)
+  const context = await withStoredSettings(contextOf(request, io), givenOf(request).requested)
   const verify = () => verifyCluster(context, options, wanted)
   const [report, startup] = await Promise.all([
-    outlivesCredentials(options) ? withRenewedCredentials(context, kit.env, verify) : verify(),
+    outlivesCredentials(options) ? withRenewedCredentials(context, io.env, verify) : verify(),
     measureStartup(context, startedAt),
   ])
   return withStartup(report, startup && { ...startup, seconds: (reachedAt - startedAt) / 1000 })

@@ -1,5 +1,5 @@
 import type { Context } from '../context/context.ts'
-import type { Kit } from '../runtime/define-action.ts'
+import type { ActionIo } from '../runtime/define-action.ts'
 import { measureStartup, withStartup } from './measure-startup.ts'
 import { publishReport, type ReportOutput } from './publish-report.ts'
 import { type Report, verdictOf } from './report/report.ts'
@@ -24,25 +24,25 @@ export type Verification = VerifyInputs & {
 export async function verifyRun(
   context: Context,
   inputs: Verification,
-  kit: Kit<ReportOutput>,
+  io: ActionIo<ReportOutput>,
   {
     startedAt,
     readyAt,
     during,
   }: { startedAt: number; readyAt?: number | undefined; during?: Report | undefined },
 ): Promise<void> {
-  const options = { ...verifyOptions(inputs, kit), restored: inputs.restored }
+  const options = { ...verifyOptions(inputs, io), restored: inputs.restored }
   if (inputs['wait-for'] === 'nodes') {
-    if (kit.hasPostStep) return startVerification(requestOf(context, { inputs, options, startedAt }), kit)
-    kit.log.notice(
+    if (io.hasPostStep) return startVerification(requestOf(context, { inputs, options, startedAt }), io)
+    io.log.notice(
       'wait-for: nodes has no effect here, because nothing would collect the verdict later. Verifying now.',
     )
   }
   // Start-up times are measured while the checks run, so that this adds no delay.
   const startup = inputs['wait-for'] && measureStartup(context, startedAt, readyAt)
-  const report = await verifyCluster({ ...context, log: kit.log }, options, context.spec)
+  const report = await verifyCluster({ ...context, log: io.log }, options, context.spec)
   const findings = [...report.findings, ...(during?.findings ?? [])]
   const verdict = report.verdict === 'pass' ? verdictOf(findings) : report.verdict
   const upgrade = during?.upgrade && { upgrade: during.upgrade }
-  await publishReport(withStartup({ ...report, findings, verdict, ...upgrade }, await startup), kit, inputs)
+  await publishReport(withStartup({ ...report, findings, verdict, ...upgrade }, await startup), io, inputs)
 }

@@ -3,7 +3,7 @@ import { afterEach, beforeEach, expect, test } from '@jest/globals'
 import { openContext } from '../../src/context/open-context.ts'
 import { readRequest } from '../../src/context/read-spec.ts'
 import { withRenewedCredentials } from '../../src/context/with-renewed-credentials.ts'
-import { stepKit } from '../operations/step-kit.ts'
+import { stepIo } from '../operations/step-io.ts'
 import { serveJobRole } from '../platform/github/job-role.ts'
 
 let job = { requests: [], state: {}, close: () => {} }
@@ -12,14 +12,14 @@ beforeEach(async () => {
 })
 afterEach(() => job.close())
 
-const contextFor = (kit) => openContext(readRequest({ 'cluster-name': 'pr-42' }).spec, kit)
+const contextFor = (io) => openContext(readRequest({ 'cluster-name': 'pr-42' }).spec, io)
 
 /** Makes three calls at once in work that takes hours, with a client that was in use before, as that of the lease. */
 async function callLater({ expired }) {
-  const { kit, lines } = stepKit()
+  const { io, lines } = stepIo()
   const masked = []
-  const context = contextFor({ ...kit, log: { ...kit.log, secret: (value) => masked.push(value) } })
-  const { sts } = contextFor(kit).aws
+  const context = contextFor({ ...io, log: { ...io.log, secret: (value) => masked.push(value) } })
+  const { sts } = contextFor(io).aws
   await sts.config.credentials()
   const calls = await withRenewedCredentials(context, process.env, () => {
     job.state.expired = expired
@@ -62,9 +62,9 @@ test('a failed renewal is a warning with the consequence, and the call fails as 
 
 test('a job that can’t renew them gets a warning with the consequence', async () => {
   delete process.env['ACTIONS_ID_TOKEN_REQUEST_URL']
-  const { kit, lines } = stepKit()
+  const { io, lines } = stepIo()
   await withRenewedCredentials(
-    contextFor(kit),
+    contextFor(io),
     { ...process.env, GITHUB_ACTIONS: 'true' },
     async () => undefined,
   )

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, jest, test } from '@jest/globals'
 import * as z from 'zod'
-import type { ActionDefinition, Kit } from '../../src/runtime/define-action.ts'
+import type { ActionDefinition, ActionIo } from '../../src/runtime/define-action.ts'
 import { saveEnv } from '../save-env.mjs'
 import { undoMainAfterEach } from './undo-main.ts'
 
@@ -50,24 +50,24 @@ test.each([
   ['failed', () => Promise.reject(new Error('x')), true],
   [
     'was cancelled',
-    async (kit: Kit) => {
+    async (io: ActionIo) => {
       process.emit('SIGINT')
-      kit.signal.throwIfAborted()
+      io.signal.throwIfAborted()
     },
     false,
   ],
   [
     'lost its runner',
-    async (kit: Kit) => {
+    async (io: ActionIo) => {
       process.stdout.emit('error', Object.assign(new Error('write EPIPE'), { code: 'EPIPE' }))
-      kit.signal.throwIfAborted()
+      io.signal.throwIfAborted()
     },
     false,
   ],
 ])('the post step knows that the step %s', async (_, run, ended) => {
   let reported: boolean | undefined
-  const definition = { ...action(() => Promise.resolve()), run: (_inputs: unknown, kit: Kit) => run(kit) }
-  const post: ActionDefinition['post'] = async (_kit, step) => {
+  const definition = { ...action(() => Promise.resolve()), run: (_inputs: unknown, io: ActionIo) => run(io) }
+  const post: ActionDefinition['post'] = async (_io, step) => {
     reported = step.ended
   }
   await main({ ...definition, post })
@@ -111,10 +111,10 @@ test('without a runner nothing is printed as a workflow command, as a value may 
   const restoreEnv = saveEnv()
   for (const name of ['GITHUB_ACTIONS', 'GITHUB_OUTPUT', 'GITHUB_ENV', 'GITHUB_STATE'])
     delete process.env[name]
-  const run = async (_: unknown, kit: Kit) => {
-    kit.output('verdict', 'pass')
-    kit.exportVariable('KUBECONFIG', '/tmp/kubeconfig')
-    kit.state.save('token', 'K10-secret')
+  const run = async (_: unknown, io: ActionIo) => {
+    io.output('verdict', 'pass')
+    io.exportVariable('KUBECONFIG', '/tmp/kubeconfig')
+    io.state.save('token', 'K10-secret')
   }
   await main({ ...action(() => Promise.resolve()), run })
   expect([commands, [...state], process.env['KUBECONFIG']]).toEqual([[], [], '/tmp/kubeconfig'])

@@ -9,7 +9,7 @@ import { processMark } from '../../src/runtime/process-mark.ts'
 import { finishVerification } from '../../src/verify/finish-verification.ts'
 import { createFiles, logOf, writeOutcome, writeProcess } from '../../src/verify/verification-files.ts'
 import { startIdleProcess } from '../idle-process.ts'
-import { stepKit } from '../operations/step-kit.ts'
+import { stepIo } from '../operations/step-io.ts'
 import { fakeCluster } from '../simulator/fake-cluster.ts'
 import { hurriedClock } from '../simulator/virtual-time.ts'
 
@@ -33,10 +33,10 @@ const REQUEST = {
 /** The post step of a job with a verification in the background, on a clock that waits for nothing. */
 async function postStep() {
   const directory = await createFiles(REQUEST, tempDirectory)
-  const { kit } = stepKit()
-  states.verification.save(kit, directory)
+  const { io } = stepIo()
+  states.verification.save(io, directory)
   const clock = hurriedClock(0)
-  return { directory, finish: () => finishVerification({ ...kit, clock, tempDirectory }) }
+  return { directory, finish: () => finishVerification({ ...io, clock, tempDirectory }) }
 }
 
 test('a verification that does not end is stopped, and the error says what it was doing', async () => {
@@ -75,9 +75,9 @@ test.each([
     await fakeCluster()
     const { directory } = await postStep()
     await writeProcess(directory, { pid: process.pid, mark: processMark(process.pid), log: logOf(directory) })
-    const { kit, lines, outputs } = stepKit()
+    const { io, lines, outputs } = stepIo()
     const inputs = { 'cluster-name': name, 'aws-region': 'eu-west-1', timeout: 60, 'job-status': status }
-    await runTeardown(inputs, { ...kit, tempDirectory })
+    await runTeardown(inputs, { ...io, tempDirectory })
     expect(lines.some((line) => /warning.* 90 s .*verdict/.test(line))).toBe(waits)
     // A verdict that never comes doesn't stop the teardown.
     expect(outputs).toHaveProperty('residue')

@@ -42,7 +42,7 @@ const report = (status: 'pass' | 'fail'): Report => ({
 function publishing() {
   const outputs: Record<string, string> = {}
   const summaries: string[] = []
-  const kit = {
+  const io = {
     env: { GITHUB_RUN_ID: '1', RUNNER_TEMP: directory },
     log: silentLog,
     tempDirectory: directory,
@@ -53,12 +53,12 @@ function publishing() {
       summaries.push(markdown)
     },
   }
-  return { kit, outputs, summaries }
+  return { io, outputs, summaries }
 }
 
 test('writes file, outputs and summary', async () => {
-  const { kit, outputs, summaries } = publishing()
-  await publishReport(report('pass'), kit)
+  const { io, outputs, summaries } = publishing()
+  await publishReport(report('pass'), io)
   expect(outputs).toEqual({
     caveats: 'not checked: quorum, conformance, connectivity',
     'skipped-gates': 'quorum, conformance, connectivity',
@@ -74,9 +74,9 @@ test('writes file, outputs and summary', async () => {
 })
 
 test('a failed report is written everywhere before it fails the step', async () => {
-  const { kit, outputs, summaries } = publishing()
+  const { io, outputs, summaries } = publishing()
   const path = join(directory, 'mine.json')
-  await expect(publishReport(report('fail'), kit, { 'report-path': path })).rejects.toMatchObject({
+  await expect(publishReport(report('fail'), io, { 'report-path': path })).rejects.toMatchObject({
     code: 'verification-failed',
     message: expect.stringMatching(/^pr-42 .*: etcd$/),
   })
@@ -91,16 +91,16 @@ test('a failed report is written everywhere before it fails the step', async () 
 })
 
 test('as JUnit too, in a directory that is created', async () => {
-  const { kit } = publishing()
+  const { io } = publishing()
   const path = join(directory, 'results/junit.xml')
-  await publishReport(report('pass'), kit, { 'junit-path': path })
+  await publishReport(report('pass'), io, { 'junit-path': path })
   expect(await readFile(path, 'utf8')).toMatch(/^<\?xml .*<testcase classname="pr-42.check" name="etcd"/s)
 })
 
 test('a path that can’t be written fails the step, after everything else was written', async () => {
-  const { kit, outputs, summaries } = publishing()
+  const { io, outputs, summaries } = publishing()
   const paths = { 'report-path': directory, 'junit-path': join(directory, 'junit.xml') }
-  await expect(publishReport(report('pass'), kit, paths)).rejects.toFailWith('report-unwritable', 'EISDIR')
+  await expect(publishReport(report('pass'), io, paths)).rejects.toFailWith('report-unwritable', 'EISDIR')
   expect(outputs).toEqual({
     caveats: 'not checked: quorum, conformance, connectivity',
     'skipped-gates': 'quorum, conformance, connectivity',
@@ -112,45 +112,45 @@ test('a path that can’t be written fails the step, after everything else was w
 })
 
 test('the command line hides findings in the log only if it can print them from the file', async () => {
-  const { kit } = publishing()
+  const { io } = publishing()
   const events: unknown[] = []
   const log = { ...silentLog, info: (_: string, event?: unknown) => void events.push(event) }
   for (const path of [join(directory, 'a.json'), '/dev/null'])
-    await publishReport(report('pass'), { ...kit, log }, { 'report-path': path })
+    await publishReport(report('pass'), { ...io, log }, { 'report-path': path })
   expect(events.filter((event) => event !== undefined)).toHaveLength(1)
 })
 
 test('the post step of the same job and cluster can read what has failed', async () => {
-  const { kit } = publishing()
-  await expect(publishReport(report('fail'), kit)).rejects.toFailWith('verification-failed')
-  expect(jobFiles.verdict('pr-42').read(kit.env)).toEqual({ verdict: 'etcd: quorum lost', hadDrill: false })
-  expect(jobFiles.verdict('pr-43').read(kit.env)).toBeUndefined()
-  expect(jobFiles.verdict('pr-42').read({ ...kit.env, GITHUB_RUN_ID: '2' })).toBeUndefined()
+  const { io } = publishing()
+  await expect(publishReport(report('fail'), io)).rejects.toFailWith('verification-failed')
+  expect(jobFiles.verdict('pr-42').read(io.env)).toEqual({ verdict: 'etcd: quorum lost', hadDrill: false })
+  expect(jobFiles.verdict('pr-43').read(io.env)).toBeUndefined()
+  expect(jobFiles.verdict('pr-42').read({ ...io.env, GITHUB_RUN_ID: '2' })).toBeUndefined()
 })
 
 test('a later pass leaves no failure for the post step', async () => {
-  const { kit } = publishing()
-  await expect(publishReport(report('fail'), kit)).rejects.toFailWith('verification-failed')
-  await publishReport(report('pass'), kit)
-  expect(jobFiles.verdict('pr-42').read(kit.env)).toEqual({ hadDrill: false })
+  const { io } = publishing()
+  await expect(publishReport(report('fail'), io)).rejects.toFailWith('verification-failed')
+  await publishReport(report('pass'), io)
+  expect(jobFiles.verdict('pr-42').read(io.env)).toEqual({ hadDrill: false })
 })
 
 test.each([
   ['fail', true],
   ['skip', false],
 ])('the post step learns whether a drill has run: %s', async (status, hadDrill) => {
-  const { kit } = publishing()
+  const { io } = publishing()
   const failed = report('fail')
   failed.findings.push({ ...failed.findings[0], kind: 'drill', name: 'lose-one-server', status })
-  await expect(publishReport(failed, kit)).rejects.toFailWith('verification-failed')
-  expect(jobFiles.verdict('pr-42').read(kit.env)).toMatchObject({ hadDrill })
+  await expect(publishReport(failed, io)).rejects.toFailWith('verification-failed')
+  expect(jobFiles.verdict('pr-42').read(io.env)).toMatchObject({ hadDrill })
 })
 
 test('the post step knows of a drill that passed, even after another verification', async () => {
-  const { kit } = publishing()
+  const { io } = publishing()
   const drilled = report('pass')
   drilled.findings.push({ ...drilled.findings[0], kind: 'drill', name: 'lose-one-server' })
-  await publishReport(drilled, kit)
-  await publishReport(report('pass'), kit)
-  expect(jobFiles.verdict('pr-42').read(kit.env)).toEqual({ hadDrill: true })
+  await publishReport(drilled, io)
+  await publishReport(report('pass'), io)
+  expect(jobFiles.verdict('pr-42').read(io.env)).toEqual({ hadDrill: true })
 })

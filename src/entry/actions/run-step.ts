@@ -12,7 +12,7 @@ import { addProgramToPath } from '../../platform/github/add-program-to-path.ts'
 import { states } from '../../platform/github/job-files.ts'
 import { updateJobCluster } from '../../platform/github/job-records.ts'
 import { useLocalAdvice } from '../../runtime/advice.ts'
-import type { ActionDefinition, EndedStep, Kit } from '../../runtime/define-action.ts'
+import type { ActionDefinition, ActionIo, EndedStep } from '../../runtime/define-action.ts'
 import { firstLineOf } from '../../runtime/errors.ts'
 import { type Given, inputValues, NOT_GIVEN, type Parsed, parseInputs } from '../../runtime/inputs.ts'
 import { main as runInProcess } from '../../runtime/main.ts'
@@ -23,8 +23,8 @@ import { describeMisplacedInputs } from './misplaced-inputs.ts'
 export const asStep = (action: ActionDefinition, env: NodeJS.ProcessEnv = process.env): ActionDefinition => ({
   ...action,
   inputs: z.object({}),
-  run: (_, kit) =>
-    runStep(action, kit, env).catch((error: unknown) =>
+  run: (_, io) =>
+    runStep(action, io, env).catch((error: unknown) =>
       annotateRefusal(error, inputValues(action.inputs, env), env),
     ),
   ...(action.post && { post: endStep.bind(undefined, action.post) }),
@@ -40,25 +40,29 @@ async function annotateRefusal(
   throw (await import('../../context/locate-refusal.ts')).locateRefusal(error, typed, env)
 }
 
-function endStep(post: NonNullable<ActionDefinition['post']>, kit: Kit<string>, step: EndedStep) {
-  useLocalAdvice(Boolean(states.usedCloud.get(kit) || states.startedCloud.get(kit)))
-  return endOnCloud(post, kit, step)
+function endStep(post: NonNullable<ActionDefinition['post']>, io: ActionIo<string>, step: EndedStep) {
+  useLocalAdvice(Boolean(states.usedCloud.get(io) || states.startedCloud.get(io)))
+  return endOnCloud(post, io, step)
 }
 
-function prepareStep(action: ActionDefinition, kit: Kit<string>, env: NodeJS.ProcessEnv): void {
+function prepareStep(action: ActionDefinition, io: ActionIo<string>, env: NodeJS.ProcessEnv): void {
   try {
     addProgramToPath(env)
   } catch (error) {
-    kit.log.warning(`later steps won’t find rke2-action on the PATH: ${firstLineOf(error)}`)
+    io.log.warning(`later steps won’t find rke2-action on the PATH: ${firstLineOf(error)}`)
   }
-  for (const warning of describeMisplacedInputs(action, env)) kit.log.warning(warning)
+  for (const warning of describeMisplacedInputs(action, env)) io.log.warning(warning)
 }
 
-async function runStep(action: ActionDefinition, kit: Kit<string>, env: NodeJS.ProcessEnv): Promise<unknown> {
-  prepareStep(action, kit, env)
+async function runStep(
+  action: ActionDefinition,
+  io: ActionIo<string>,
+  env: NodeJS.ProcessEnv,
+): Promise<unknown> {
+  prepareStep(action, io, env)
   const { inputs: schema, withoutName } = action
   const values = inputValues(schema, env)
-  const cloud = chooseCloud(action, { ...kit, env })
+  const cloud = chooseCloud(action, { ...io, env })
   useLocalAdvice(cloud !== 'aws')
   const selected = selectCluster({ inputs: schema.shape, withoutName }, values, env)
   const parsed =
@@ -69,7 +73,7 @@ async function runStep(action: ActionDefinition, kit: Kit<string>, env: NodeJS.P
           cloud === 'aws' ? selected.values : withLocalProfile(schema.shape, selected),
         )
   const name = parsed['cluster-name']
-  if (withoutName !== 'create' || typeof name !== 'string') return action.run(parsed, kit)
+  if (withoutName !== 'create' || typeof name !== 'string') return action.run(parsed, io)
   const region =
     parsed['aws-region'] ??
     selected.config['aws-region'] ??
@@ -82,13 +86,11 @@ async function runStep(action: ActionDefinition, kit: Kit<string>, env: NodeJS.P
     ...(selected.isNew && { named: false }),
     ...(typeof region === 'string' && { region }),
   })
-  kit.output('cluster-name', name)
-  if (selected.isNew) kit.log.info(`cluster-name is not set, so this step creates a new cluster, ${name}`)
+  io.output('cluster-name', name)
+  if (selected.isNew) io.log.info(`cluster-name is not set, so this step creates a new cluster, ${name}`)
   if (cloud === 'start')
-    return action
-      .run(await startJobCloud(parsed, kit), kit)
-      .then(() => states.hasClusterStarted.save(kit, true))
-  return action.run(selected.isNew ? deletedWithJob(parsed, selected) : parsed, kit)
+    return action.run(await startJobCloud(parsed, io), io).then(() => states.hasClusterStarted.save(io, true))
+  return action.run(selected.isNew ? deletedWithJob(parsed, selected) : parsed, io)
 }
 
 /** Only the actions with `ttl` set how long a cluster lasts, and `plan` creates nothing. */

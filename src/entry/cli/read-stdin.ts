@@ -1,6 +1,6 @@
 import { closeSync, constants, fstatSync, openSync, readFileSync, readSync, writeSync } from 'node:fs'
 import type { Input } from '../../operations/exec/send-input.ts'
-import type { Kit } from '../../runtime/define-action.ts'
+import type { ActionIo } from '../../runtime/define-action.ts'
 import { UserError } from '../../runtime/errors.ts'
 
 export interface Stdin {
@@ -22,7 +22,7 @@ const NO_INPUT: Stdin = { input: undefined, putBack: () => true }
  * Reads the input for a command on nodes. A terminal is not read.
  * @throws UserError if it is too large
  */
-export async function readStdin({ clock, signal }: Pick<Kit, 'clock' | 'signal'>): Promise<Stdin> {
+export async function readStdin({ clock, signal }: Pick<ActionIo, 'clock' | 'signal'>): Promise<Stdin> {
   const { stdin } = process
   if (stdin.isTTY || !stdin.readable) return NO_INPUT
   const position = positionInFile(stdin.fd)

@@ -1,7 +1,7 @@
 import { setMaxListeners } from 'node:events'
 import type * as z from 'zod'
 import { systemClock } from '../../runtime/clock.ts'
-import type { ActionDefinition, Kit } from '../../runtime/define-action.ts'
+import type { ActionDefinition, ActionIo } from '../../runtime/define-action.ts'
 import type { Parsed } from '../../runtime/inputs.ts'
 import { createLog, type LogEntry } from '../../runtime/log.ts'
 import { printableText } from '../../runtime/printable-text.ts'
@@ -13,7 +13,7 @@ export interface Session {
   readonly env: Readonly<Record<string, string | undefined>>
   /** For temporary files. */
   readonly directory: string
-  /** See `Kit.hasPostStep`. */
+  /** See `ActionIo.hasPostStep`. */
   readonly hasPostStep: boolean
   readonly state: Map<string, string>
   readonly outputs: Map<string, string>
@@ -38,7 +38,7 @@ function redactEntry(entry: LogEntry): LogEntry {
 }
 
 /** What GitHub's runner provides to an action, for the command line. */
-export function createKit(session: Session, screen: Screen, signal: AbortSignal): Kit<string> {
+export function createIo(session: Session, screen: Screen, signal: AbortSignal): ActionIo<string> {
   // Every wait listens to it, and phases overlap.
   setMaxListeners(0, signal)
   const write: Screen['write'] = (entry) => screen.write(redactEntry(entry))
@@ -67,10 +67,10 @@ export type Ending = { readonly failed: false } | { readonly failed: true; reado
 export async function runAction<Inputs extends z.ZodObject>(
   action: ActionDefinition<Inputs>,
   inputs: Parsed<z.output<Inputs>>,
-  { session, screen, signal, asOf }: { session: Session; screen: Screen } & Pick<Kit, 'signal' | 'asOf'>,
+  { session, screen, signal, asOf }: { session: Session; screen: Screen } & Pick<ActionIo, 'signal' | 'asOf'>,
 ): Promise<Ending> {
   try {
-    await action.run(inputs, { ...createKit(session, screen, signal), asOf })
+    await action.run(inputs, { ...createIo(session, screen, signal), asOf })
     return { failed: false }
   } catch (error) {
     return { failed: true, error }

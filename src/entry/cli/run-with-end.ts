@@ -8,7 +8,7 @@ import { exitCodeOf, exitCodes } from './exit-codes.ts'
 import type { Stays } from './kept-cluster.ts'
 import { openScreen, printFiles, printRecord } from './output.ts'
 import { printError } from './printer.ts'
-import { createKit, type Ending, openSession, runAction, type Session } from './run-action.ts'
+import { createIo, type Ending, openSession, runAction, type Session } from './run-action.ts'
 import { runProgram } from './run-program.ts'
 import { makeTemporaryDirectory } from './temporary-directory.ts'
 
@@ -114,16 +114,16 @@ async function runPost(
     // The last lines report a cluster that stays, with the command to delete it.
     return event?.type !== 'stays' || call.output === 'json'
   })
-  const warn = (): void => kit.log.notice('Still cleaning up. Press Ctrl-C again to skip the cleanup.')
-  const kit = createKit(session, screen, skippedByCtrlC(ended ? warn : undefined, lastWords))
+  const warn = (): void => io.log.notice('Still cleaning up. Press Ctrl-C again to skip the cleanup.')
+  const io = createIo(session, screen, skippedByCtrlC(ended ? warn : undefined, lastWords))
   try {
-    await action.post?.(kit, { ended, jobStatus })
+    await action.post?.(io, { ended, jobStatus })
     screen.end(true)
   } catch (error) {
     // Without credentials both steps fail in the same way.
     const isKnown = ending.failed && describeError(error) === describeError(ending.error)
-    if (error instanceof JobFailure) kit.log.error(describeError(error))
-    else if (!isKnown) kit.log.warning(describeError(error))
+    if (error instanceof JobFailure) io.log.error(describeError(error))
+    else if (!isKnown) io.log.warning(describeError(error))
     if (error instanceof JobFailure) left = 'unknown'
     screen.end(false)
   }

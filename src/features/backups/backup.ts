@@ -1,7 +1,7 @@
 import type { Context } from '../../context/context.ts'
 import { storeSettings } from '../../context/resolve-settings.ts'
 import type { Operation, Plan } from '../../operations/frame/operation.ts'
-import type { Kit } from '../../runtime/define-action.ts'
+import type { ActionIo } from '../../runtime/define-action.ts'
 import { OUTCOME } from '../../runtime/events.ts'
 import type { Parsed } from '../../runtime/inputs.ts'
 import { plain } from '../../runtime/markdown-table.ts'
@@ -18,19 +18,19 @@ export const backup: Operation<Parsed, Plan, 'backup' | 'objects'> = {
   sharesCluster: true,
   prepare: inheritBackupKeep,
   plan: (context) => assertBucketExists(context).then(() => ({ steps: [] })),
-  work: (_plan, _inputs, kit) => ({
-    phases: [storeSettings, { name: 'backup', run: (context) => backUp(context, kit) }],
+  work: (_plan, _inputs, io) => ({
+    phases: [storeSettings, { name: 'backup', run: (context) => backUp(context, io) }],
   }),
 }
 
-async function backUp(context: Context, kit: Kit<'backup' | 'objects'>): Promise<void> {
+async function backUp(context: Context, io: ActionIo<'backup' | 'objects'>): Promise<void> {
   const { log, spec } = context
   await warnAboutLostKey(context)
   const { place, objects, server, result } = await takeBackup(context)
-  kit.output('backup', place)
-  kit.output('objects', String(objects))
+  io.output('backup', place)
+  io.output('objects', String(objects))
   reportSchedule(context)
-  await kit.summary(plain(`Backup of ${spec.clusterName}: ${result}`))
+  await io.summary(plain(`Backup of ${spec.clusterName}: ${result}`))
   if (spec.backupTo)
     log.info(`to list all backups, run ${step('list', { backups: place.replace(/\/[^/]*$/, '') })}`, OUTCOME)
   else

@@ -14,7 +14,7 @@ export const backup = defineOperation({
     backup: 'URL of the snapshot, for restore-from. Without backup-to, its path on the server.',
     objects: 'Number of Kubernetes objects in the snapshot.',
   },
-  run: async (given, kit): Promise<unknown> => runInFrame((await import('./backup.ts')).backup, given, kit),
+  run: async (given, io): Promise<unknown> => runInFrame((await import('./backup.ts')).backup, given, io),
   post: endJob,
   command: {
     name: 'backup',

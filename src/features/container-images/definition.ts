@@ -18,7 +18,7 @@ export const loadImages = defineOperation({
   icon: 'upload',
   inputs: inputsOf({ ...inputsFor('on-cluster', 'load-images'), images }),
   outputs: {},
-  run: async (given, kit): Promise<unknown> => runInFrame((await import('./load.ts')).load, given, kit),
+  run: async (given, io): Promise<unknown> => runInFrame((await import('./load.ts')).load, given, io),
   post: endJob,
   command: {
     name: 'load',

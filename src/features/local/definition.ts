@@ -5,7 +5,7 @@ import { choice } from '../../decisions/values/values.ts'
 import { defineOperation } from '../../entry/define-operation.ts'
 import { jobFiles, states } from '../../platform/github/job-files.ts'
 import { useLocalAdvice } from '../../runtime/advice.ts'
-import type { Kit } from '../../runtime/define-action.ts'
+import type { ActionIo } from '../../runtime/define-action.ts'
 import { UserError } from '../../runtime/errors.ts'
 import { startDetachedCloud } from './entry/detached-cloud.ts'
 
@@ -81,35 +81,35 @@ export const localCloud = defineOperation({
     'artifact-url':
       'Value for `artifact-url` of the cluster actions: the local mirror of the RKE2 artifacts, at its address on the nodes.',
   },
-  async run({ given: _, ...options }, kit) {
+  async run({ given: _, ...options }, io) {
     const { speed } = options
     useLocalAdvice(true)
-    const ready = await start(options, kit)
-    for (const [name, value] of Object.entries(environmentOf(ready))) kit.exportVariable(name, value)
-    kit.output('endpoint', ready.endpoint)
-    kit.output('channel-url', ready.channelUrl)
-    kit.output('artifact-url', ready.artifactUrl)
-    kit.log.info(`control plane: ${ready.controlPlane}`)
-    kit.log.info(
+    const ready = await start(options, io)
+    for (const [name, value] of Object.entries(environmentOf(ready))) io.exportVariable(name, value)
+    io.output('endpoint', ready.endpoint)
+    io.output('channel-url', ready.channelUrl)
+    io.output('artifact-url', ready.artifactUrl)
+    io.log.info(`control plane: ${ready.controlPlane}`)
+    io.log.info(
       `the local cloud listens at ${ready.endpoint} (${ready.region}), ${speed} times faster than AWS`,
     )
-    kit.log.info(
+    io.log.info(
       ready.rke2 === 'real'
         ? ready.parts
         : `${ready.parts}. For kubectl create, helm install, Services and volumes, set ${REAL_CLUSTER}`,
     )
   },
-  post(kit) {
-    const pid = states.simulation.get(kit)
-    if (pid) stop(pid, kit)
+  post(io) {
+    const pid = states.simulation.get(io)
+    if (pid) stop(pid, io)
     return Promise.resolve()
   },
 })
 
 type LocalCloudActionOptions = z.output<typeof localCloud.inputs>
 
-async function start(options: LocalCloudActionOptions, kit: Kit): Promise<Ready> {
-  if (jobFiles.localCloud.read(kit.env))
+async function start(options: LocalCloudActionOptions, io: ActionIo): Promise<Ready> {
+  if (jobFiles.localCloud.read(io.env))
     throw new UserError('this job already has a local cloud, from a step with cloud: local', {
       code: 'local-cloud-exists',
       hint: 'Remove one of the two steps.',
@@ -124,20 +124,20 @@ async function start(options: LocalCloudActionOptions, kit: Kit): Promise<Ready>
       }),
       // It may have to download a release of RKE2, about 1.2 GB, or the upstream control plane first.
       withinSeconds: (options.rke2 ?? options.artifacts) ? 2_400 : 300,
-      onSpawn: ({ pid }) => states.simulation.save(kit, pid),
+      onSpawn: ({ pid }) => states.simulation.save(io, pid),
     },
-    kit,
+    io,
   )
   return ready
 }
 
 /** At SIGTERM the local cloud deletes everything itself. It is no error when it has ended already. */
-function stop(pid: number, kit: Kit): void {
+function stop(pid: number, io: ActionIo): void {
   try {
     process.kill(pid, 'SIGTERM')
-    kit.log.info('stopping the local cloud and deleting its machines')
+    io.log.info('stopping the local cloud and deleting its machines')
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code !== 'ESRCH') throw error
-    kit.log.info('the local cloud has already ended')
+    io.log.info('the local cloud has already ended')
   }
 }

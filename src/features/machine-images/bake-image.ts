@@ -7,7 +7,7 @@ import { operate } from '../../operations/frame/operate.ts'
 import type { Operation, Plan } from '../../operations/frame/operation.ts'
 import type { Note } from '../../operations/frame/with-cluster-lease.ts'
 import { teardown } from '../../phases/teardown.ts'
-import type { Kit } from '../../runtime/define-action.ts'
+import type { ActionIo } from '../../runtime/define-action.ts'
 import { throwAll } from '../../runtime/errors.ts'
 import type { Parsed } from '../../runtime/inputs.ts'
 import { bakeImage, chooseRecipe } from './create-image.ts'
@@ -25,7 +25,7 @@ type BakeOutput = 'image-id' | 'rke2-version' | 'expires-at'
 const MACHINE_TTL = 2 * 3600
 
 /** Makes an image, and deletes everything else that it has created. */
-export async function runBakeImage(inputs: BakeInputs, kit: Kit<BakeOutput>): Promise<void> {
+export async function runBakeImage(inputs: BakeInputs, io: ActionIo<BakeOutput>): Promise<void> {
   // The machine is a cluster by itself, so that it has a lease and is deleted like every other cluster, also after a crash.
   const given = {
     ...inputs.given,
@@ -39,16 +39,16 @@ export async function runBakeImage(inputs: BakeInputs, kit: Kit<BakeOutput>): Pr
     ttl: MACHINE_TTL,
   }
   const recipe = {
-    ...(await chooseRecipe(openContext(readRequest(given).spec, kit))),
+    ...(await chooseRecipe(openContext(readRequest(given).spec, io))),
     imported: inputs.import,
   }
   const bake = async (context: Context) => {
     const image = await runPhase('bake-image', context, (own) =>
       bakeImage(own, { recipe, lifetime: inputs['image-ttl'] }),
     )
-    kit.output('image-id', image.id)
-    kit.output('rke2-version', image.rke2Version)
-    kit.output('expires-at', timeTag(image.expiresAt))
+    io.output('image-id', image.id)
+    io.output('rke2-version', image.rke2Version)
+    io.output('expires-at', timeTag(image.expiresAt))
   }
   const operation: Operation<Parsed, Plan> = {
     name: 'bake-image',
@@ -61,7 +61,7 @@ export async function runBakeImage(inputs: BakeInputs, kit: Kit<BakeOutput>): Pr
       mayDelete: true,
     }),
   }
-  await operate(operation, { given: { ...given, 'cluster-name': bakingCluster(recipe) } }, kit)
+  await operate(operation, { given: { ...given, 'cluster-name': bakingCluster(recipe) } }, io)
 }
 
 /** Deletes the machine at once, and not at the end of the job, unless the run was cancelled: then there is no time for it here. */

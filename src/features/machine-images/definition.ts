@@ -44,7 +44,7 @@ export const bakeImage = defineOperation({
     'rke2-version': 'The image’s exact RKE2 version, such as v1.35.4+rke2r1.',
     'expires-at': 'The image’s expiry in UTC, such as 2026-11-21T19:00:00Z.',
   },
-  run: async (given, kit): Promise<unknown> => (await import('./bake-image.ts')).runBakeImage(given, kit),
+  run: async (given, io): Promise<unknown> => (await import('./bake-image.ts')).runBakeImage(given, io),
   post: endJob,
   command: {
     name: 'bake-image',

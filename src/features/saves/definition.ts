@@ -37,8 +37,8 @@ export const save = defineOperation({
     'image-ids': 'The image of each machine, as a JSON list.',
     'expires-at': 'The saved cluster’s expiry in UTC, such as 2026-11-28T19:00:00Z.',
   },
-  run: async (given, kit): Promise<unknown> => (await import('./save.ts')).runSave(given, kit),
-  post: async (kit, step): Promise<void> => (await import('./save.ts')).endSave(kit, step),
+  run: async (given, io): Promise<unknown> => (await import('./save.ts')).runSave(given, io),
+  post: async (io, step): Promise<void> => (await import('./save.ts')).endSave(io, step),
   command: {
     name: 'save',
     position: 180,

@@ -9,7 +9,7 @@ import type { Operation, Plan } from '../../operations/frame/operation.ts'
 import { withClusterLease } from '../../operations/frame/with-cluster-lease.ts'
 import { warnAboutRemains } from '../../phases/leftovers/remains.ts'
 import { assertDeletable, teardown } from '../../phases/teardown.ts'
-import type { EndedStep, Kit } from '../../runtime/define-action.ts'
+import type { ActionIo, EndedStep } from '../../runtime/define-action.ts'
 import { firstLineOf, JobFailure } from '../../runtime/errors.ts'
 import { OUTCOME } from '../../runtime/events.ts'
 import { NOT_GIVEN, type Parsed } from '../../runtime/inputs.ts'
@@ -42,28 +42,28 @@ const save: Operation<SaveInputs, Plan, SaveOutput> = {
     if (inputs.then === 'delete') await assertDeletable(deletionOf(context))
     return { steps: [] }
   },
-  work: (_, inputs, kit) => ({
-    phases: [{ name: 'save', run: (context) => saveThen(context, inputs, kit) }],
+  work: (_, inputs, io) => ({
+    phases: [{ name: 'save', run: (context) => saveThen(context, inputs, io) }],
   }),
 }
 
 /** Saves a cluster, and then starts it again or deletes it. */
-export function runSave(inputs: SaveActionInputs, kit: Kit<SaveOutput>): Promise<Plan> {
+export function runSave(inputs: SaveActionInputs, io: ActionIo<SaveOutput>): Promise<Plan> {
   // `ttl` is that of the save: the cluster keeps its own.
   const { ttl = NOT_GIVEN, ...given } = inputs.given
-  return operate(save, { ...inputs, given, isTtlGiven: ttl !== NOT_GIVEN }, kit)
+  return operate(save, { ...inputs, given, isTtlGiven: ttl !== NOT_GIVEN }, io)
 }
 
-async function saveThen(context: Context, inputs: SaveInputs, kit: Kit<SaveOutput>): Promise<void> {
+async function saveThen(context: Context, inputs: SaveInputs, io: ActionIo<SaveOutput>): Promise<void> {
   const { as: name } = inputs
   const lifetime = inputs.isTtlGiven
     ? inputs.ttl
     : lifetimeAfter(await findSaves(context.aws, name), inputs.ttl)
   const earlier = inputs.then === 'delete' ? await findSaveOfDeleted(context, name) : undefined
   const save = earlier ?? (await saveCluster(context, { name, lifetime, restart: inputs.then === 'start' }))
-  kit.output('saved', save.id)
-  kit.output('image-ids', JSON.stringify(save.images.map(({ id }) => id)))
-  kit.output('expires-at', timeTag(save.expiresAt))
+  io.output('saved', save.id)
+  io.output('image-ids', JSON.stringify(save.images.map(({ id }) => id)))
+  io.output('expires-at', timeTag(save.expiresAt))
   context.log.notice(
     `${save.cluster} was saved at ${timeTag(save.savedAt)}. You can start copies with ${settingOf('from', name)} until ${timeTag(save.expiresAt)}`,
     OUTCOME,
@@ -76,10 +76,10 @@ async function saveThen(context: Context, inputs: SaveInputs, kit: Kit<SaveOutpu
 }
 
 /** At the end of the job: starts the cluster again if the save was cancelled. */
-export const endSave = (kit: Kit<string>, ended: EndedStep): Promise<void> =>
-  endJob(kit, ended, async ({ clusterName: cluster, awsRegion, timeout }) => {
+export const endSave = (io: ActionIo<string>, ended: EndedStep): Promise<void> =>
+  endJob(io, ended, async ({ clusterName: cluster, awsRegion, timeout }) => {
     const { spec, requested } = readRequest({ 'cluster-name': cluster, 'aws-region': awsRegion, timeout })
-    await withClusterLease(spec, { ...kit, log: kit.log.scoped('save') }, async (context) =>
+    await withClusterLease(spec, { ...io, log: io.log.scoped('save') }, async (context) =>
       undoInterruptedSave(await resolveSettings(context, requested)),
     ).catch((cause: unknown) => {
       throw new JobFailure(`${cluster} may still be stopped: ${firstLineOf(cause)}`, {

@@ -1,11 +1,11 @@
-import { type ContextKit, openContext } from '../../context/open-context.ts'
+import { type ContextIo, openContext } from '../../context/open-context.ts'
 import type { Settings } from '../../decisions/settings/settings.ts'
 import { allNodes } from '../../decisions/state/nodes.ts'
 import { cancelledBySignals } from '../../entry/cli/cancel.ts'
 import type { CommandCall } from '../../entry/cli/commands.ts'
 import { exitCodes } from '../../entry/cli/exit-codes.ts'
 import { isLive, print } from '../../entry/cli/output.ts'
-import { createKit } from '../../entry/cli/run-action.ts'
+import { createIo } from '../../entry/cli/run-action.ts'
 import { runCommand } from '../../entry/cli/run-command.ts'
 import { newSession } from '../../entry/cli/run-with-end.ts'
 import { quietScreen } from '../../entry/cli/screen/screen.ts'
@@ -26,12 +26,12 @@ export async function downCommand(action: typeof teardown, call: CommandCall): P
   const inputs = parseInputs(action.inputs, call.values)
   if (isLive(call) && !inputs['dry-run']) {
     const signal = cancelledBySignals('Nothing was deleted.')
-    const kit = createKit(
+    const io = createIo(
       newSession(),
       quietScreen(() => {}),
       signal,
     )
-    const warning = await describeLongLived(inputs, { ...kit, asOf: call.asOf })
+    const warning = await describeLongLived(inputs, { ...io, asOf: call.asOf })
     if (warning && !signal.aborted) {
       print(call, `${warning} Deleting it in ${GRACE_SECONDS} s. Press Ctrl-C to keep it.`)
       await systemClock.sleep(GRACE_SECONDS * 1000, signal).catch(() => undefined)
@@ -52,14 +52,14 @@ const DAY = 86_400_000
  */
 async function describeLongLived(
   { 'cluster-name': clusterName, 'aws-region': awsRegion }: Pick<Settings, 'cluster-name' | 'aws-region'>,
-  kit: ContextKit & Pick<CommandCall, 'asOf'>,
+  io: ContextIo & Pick<CommandCall, 'asOf'>,
 ): Promise<string | undefined> {
   try {
-    const context = openContext({ clusterName, awsRegion }, kit)
-    await assertSameCluster(context.aws, clusterName, kit)
+    const context = openContext({ clusterName, awsRegion }, io)
+    await assertSameCluster(context.aws, clusterName, io)
     const [machines, { view }] = await Promise.all([context.nodes(), surveyCluster(context.aws, clusterName)])
     const nodes = allNodes(machines)
-    const days = (view.expiresAt - kit.clock.now()) / DAY
+    const days = (view.expiresAt - io.clock.now()) / DAY
     if (!(days > 1) || view.isProtected || !nodes.length) return undefined
     return `${clusterName} has ${pluralize(nodes.length, 'machine')} and expires in ${pluralize(Math.floor(days), 'day')}.`
   } catch {

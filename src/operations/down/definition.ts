@@ -38,7 +38,7 @@ export const teardown = defineOperation({
     ...doubtfulOutput,
     ...failureOutput,
   },
-  run: async (given, kit): Promise<unknown> => (await import('./down.ts')).runTeardown(given, kit),
+  run: async (given, io): Promise<unknown> => (await import('./down.ts')).runTeardown(given, io),
   command: {
     name: 'down',
     position: 150,

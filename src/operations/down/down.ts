@@ -11,7 +11,7 @@ import { warnAboutRemains } from '../../phases/leftovers/remains.ts'
 import { teardownUnlessKept } from '../../phases/teardown-unless-kept.ts'
 import { describeFailedCall, isUnexpectedRefusal, warnOfFallback } from '../../platform/aws/fallback.ts'
 import { readJobId } from '../../platform/github/job-records.ts'
-import type { Kit } from '../../runtime/define-action.ts'
+import type { ActionIo } from '../../runtime/define-action.ts'
 import { firstLineOf } from '../../runtime/errors.ts'
 import { OUTCOME } from '../../runtime/events.ts'
 import { step } from '../../runtime/next-step.ts'
@@ -26,13 +26,13 @@ type DownInputs = Pick<Settings, 'cluster-name' | 'aws-region' | 'timeout' | 'on
 
 export async function runTeardown(
   { 'cluster-name': cluster, 'aws-region': region, timeout, ...options }: DownInputs,
-  kit: Kit<'residue' | 'removed' | 'doubtful'>,
+  io: ActionIo<'residue' | 'removed' | 'doubtful'>,
 ): Promise<void> {
-  const { signal, output } = kit
-  const log = kit.log.scoped('teardown')
-  const context = { ...openAccount(region, kit), cluster, log }
+  const { signal, output } = io
+  const log = io.log.scoped('teardown')
+  const context = { ...openAccount(region, io), cluster, log }
   if (options['job-status'] !== 'cancelled')
-    await awaitEarlierVerifications(cluster, { ...kit, log }).catch((error: unknown) => {
+    await awaitEarlierVerifications(cluster, { ...io, log }).catch((error: unknown) => {
       signal.throwIfAborted()
       log.warning(`deleting ${cluster} without a verification result: ${firstLineOf(error)}`)
     })
@@ -40,7 +40,7 @@ export async function runTeardown(
   const reason = { because: 'named', by: 'cluster-name' } as const
   const remove = async (held: AbortSignal) => {
     // Under the lease, as the name may change hands while this run waits for it.
-    await assertSameCluster(context.aws, cluster, { asOf: kit.asOf, mayLackMachines: true })
+    await assertSameCluster(context.aws, cluster, { asOf: io.asOf, mayLackMachines: true })
     return teardownUnlessKept({
       ...context,
       signal: held,
@@ -53,7 +53,7 @@ export async function runTeardown(
     })
   }
   // A job that has asked for a cluster itself runs beside the one that holds it, and may just have been refused.
-  const isCleanup = readJobId(kit.env) === undefined
+  const isCleanup = readJobId(io.env) === undefined
   const { residue, removed, doubtful } = await (dryRun
     ? remove(signal)
     : withLease(
@@ -70,7 +70,7 @@ export async function runTeardown(
   output('residue', JSON.stringify(residue))
   output('removed', JSON.stringify(removed))
   output('doubtful', JSON.stringify(doubtful))
-  if (doubtful.length) await kit.summary(doubtMarkdown(doubtful))
+  if (doubtful.length) await io.summary(doubtMarkdown(doubtful))
 }
 
 /** A teardown leaves saves alone, so this names the saves that the user may think are deleted. It also works if the role may not list them. */

@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import type { ContextKit } from '../../context/open-context.ts'
+import type { ContextIo } from '../../context/open-context.ts'
 import { MAX_SCRIPT_BYTES } from '../../decisions/values/script.ts'
 import { cancelledBySignals } from '../../entry/cli/cancel.ts'
 import type { CommandCall } from '../../entry/cli/commands.ts'
@@ -8,7 +8,7 @@ import { exitCodes } from '../../entry/cli/exit-codes.ts'
 import { isLive, openScreen } from '../../entry/cli/output.ts'
 import { printError } from '../../entry/cli/printer.ts'
 import { readStdin } from '../../entry/cli/read-stdin.ts'
-import { createKit, openSession } from '../../entry/cli/run-action.ts'
+import { createIo, openSession } from '../../entry/cli/run-action.ts'
 import { describeError, UserError } from '../../runtime/errors.ts'
 import { parseInputs } from '../../runtime/inputs.ts'
 import type { ExecInputs } from './definition.ts'
@@ -30,11 +30,11 @@ export async function execCommand(options: ExecInputs, call: CommandCall): Promi
       ? call
       : { ...call, output: 'quiet' as const }
   const screen = openScreen(target, () => true)
-  const kit = createKit(openSession({ env: process.env, directory: '', hasPostStep: false }), screen, signal)
+  const io = createIo(openSession({ env: process.env, directory: '', hasPostStep: false }), screen, signal)
   try {
     const nodes = await runWithStdin(call, inputs, {
-      ...kit,
-      log: isLive(call) ? kit.log.scoped('exec') : kit.log,
+      ...io,
+      log: isLive(call) ? io.log.scoped('exec') : io.log,
     })
     const [exitCode, failures] = [exitCodeOfAll(nodes), describeFailures(nodes)]
     screen.end(!failures)
@@ -56,16 +56,14 @@ export async function execCommand(options: ExecInputs, call: CommandCall): Promi
 }
 
 /** Input that no node has read stays in stdin, if possible. */
-async function runWithStdin(call: CommandCall, options: ExecOptions, kit: ContextKit): Promise<NodeResult[]> {
-  const { input, putBack } = await readStdin(kit)
-  const nodes = await execOnNodes(options, { arguments: call.command, input }, kit).catch(
-    (error: unknown) => {
-      putBack()
-      throw error
-    },
-  )
+async function runWithStdin(call: CommandCall, options: ExecOptions, io: ContextIo): Promise<NodeResult[]> {
+  const { input, putBack } = await readStdin(io)
+  const nodes = await execOnNodes(options, { arguments: call.command, input }, io).catch((error: unknown) => {
+    putBack()
+    throw error
+  })
   if (!nodes.some(({ readInput }) => readInput) && !putBack())
-    kit.log.warning(
+    io.log.warning(
       'the command did not read its input, which is now used up. In a loop that reads stdin, add </dev/null to exec',
     )
   return nodes

@@ -43,7 +43,7 @@ export const exec = defineOperation({
     stdout: 'The standard output of all nodes, concatenated, without node names.',
     'results-path': 'Path of a JSON list with node, status, exitCode, stdout and stderr for each node.',
   },
-  run: async (given, kit): Promise<unknown> => (await import('./run-exec.ts')).runExec(given, kit),
+  run: async (given, io): Promise<unknown> => (await import('./run-exec.ts')).runExec(given, io),
   command: {
     name: 'exec',
     position: 80,

@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto'
 import type { ClusterRef, Context } from '../../context/context.ts'
-import { type ContextKit, openContext } from '../../context/open-context.ts'
+import { type ContextIo, openContext } from '../../context/open-context.ts'
 import { DEFAULT_GROUP } from '../../decisions/settings/agent-groups.ts'
 import { allNodes, type ClusterNode, nodeNamesOf } from '../../decisions/state/nodes.ts'
 import { selectNodes } from '../../decisions/state/select-nodes.ts'
@@ -56,12 +56,12 @@ const STOP_SECONDS = 30
 export async function execOnNodes(
   options: ExecOptions,
   { input, ...command }: UserCommand,
-  kit: ContextKit,
+  io: ContextIo,
 ): Promise<NodeResult[]> {
   const spec = { clusterName: options['cluster-name'], awsRegion: options['aws-region'] }
-  const context = openContext(spec, kit)
+  const context = openContext(spec, io)
   await allowRenewalOfCaller(context.aws, {
-    ...kit,
+    ...io,
     consequence: 'If they expire, the result of the command can’t be retrieved.',
   })
   await assertSameCluster(context.aws, spec.clusterName, options)
@@ -75,9 +75,9 @@ export async function execOnNodes(
     outputBytes,
     hasInput: Boolean(input),
   }
-  kit.log.info(`running the command on ${formatNames(nodeNamesOf(nodes))}`)
+  io.log.info(`running the command on ${formatNames(nodeNamesOf(nodes))}`)
   const files = await runAndCopy(context, request, running, input).catch(async (error: unknown) => {
-    await stop(spec, kit, request.id, running)
+    await stop(spec, io, request.id, running)
     throw error
   })
   const results = nodes.map(({ name, state }) => {
@@ -87,7 +87,7 @@ export async function execOnNodes(
       : unknown(name, `the machine is ${state}, so the command was not sent`)
   })
   for (const { node, omittedBytes } of results.filter((result) => result.omittedBytes))
-    kit.log.warning(
+    io.log.warning(
       `${node}: the first ${omittedBytes} bytes of the output were dropped, because only the last ${outputBytes} bytes of each stream are kept. Write it to a file on the node, and fetch that compressed or in parts`,
     )
   return results
@@ -165,16 +165,16 @@ function awaitEnd(context: Context<ClusterRef>, request: CommandRequest, nodes: 
 /** Stops the command on the nodes. Uses a new signal, because the run's signal may be aborted. */
 async function stop(
   spec: ClusterRef,
-  kit: ContextKit,
+  io: ContextIo,
   id: string,
   nodes: readonly NodeAddress[],
 ): Promise<void> {
-  const { runner } = openContext(spec, { ...kit, signal: AbortSignal.timeout(STOP_SECONDS * 1000) })
+  const { runner } = openContext(spec, { ...io, signal: AbortSignal.timeout(STOP_SECONDS * 1000) })
   const outcomes = await runOnEach(runner, stopCommand(id), nodes)
   const left = outcomes
     .filter((outcome) => !outcome.ok || !outcome.answer.stopped)
     .map(({ node }) => node.name)
-  if (left.length) kit.log.warning(`the command may continue on ${formatNames(left)} until its timeout`)
+  if (left.length) io.log.warning(`the command may continue on ${formatNames(left)} until its timeout`)
 }
 
 const unknown = (node: string, reason: string): NodeResult => ({

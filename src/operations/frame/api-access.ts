@@ -10,7 +10,7 @@ import { findSource } from '../../platform/machines/find-machines.ts'
 import { findApiFault } from '../../platform/nodes/session/api-ready.ts'
 import { hasEvents, startSession } from '../../platform/nodes/session/start-session.ts'
 import { isRunning, lastLinesOf, stopProcess } from '../../runtime/background-process.ts'
-import type { Kit } from '../../runtime/define-action.ts'
+import type { ActionIo } from '../../runtime/define-action.ts'
 import { describeError, UserError } from '../../runtime/errors.ts'
 import { waitFor } from '../../runtime/wait-for.ts'
 import { writeTextFile } from '../../runtime/write-fault.ts'
@@ -19,7 +19,7 @@ const READY_SECONDS = 30
 // A reachable load balancer answers at once.
 const BALANCER_MS = 2_000
 
-type AccessKit = Kit<'kubeconfig-path'>
+type AccessIo = ActionIo<'kubeconfig-path'>
 
 /** The cluster to connect to, and how. */
 export interface ApiConnection {
@@ -31,63 +31,63 @@ export interface ApiConnection {
  * Connects the next steps of the job to the cluster's API. A failed connection causes a warning only, as the cluster itself works.
  * Does nothing while the cluster has no kubeconfig yet.
  */
-export async function openApiAccess(access: ApiConnection, kit: AccessKit): Promise<void> {
+export async function openApiAccess(access: ApiConnection, io: AccessIo): Promise<void> {
   if (access.spec.apiAccess === 'none') return
-  const log = kit.log.scoped('api-access')
-  const kubeconfig = await writeKubeconfig(access, kit)
+  const log = io.log.scoped('api-access')
+  const kubeconfig = await writeKubeconfig(access, io)
   if (!kubeconfig) return
   try {
-    await exportAccess(access, kubeconfig, { ...kit, log })
+    await exportAccess(access, kubeconfig, { ...io, log })
   } catch (error) {
-    kit.signal.throwIfAborted()
+    io.signal.throwIfAborted()
     log.warning(
       `The cluster is up, but its API may be unreachable from here, because KUBECONFIG has the cluster’s own address: ${describeError(error)}`,
     )
-    publish(kubeconfig.path, kubeconfig.path, kit)
+    publish(kubeconfig.path, kubeconfig.path, io)
   }
 }
 
-function publish(path: string, kubeconfigPath: string, kit: AccessKit): void {
-  kit.exportVariable('KUBECONFIG', path)
-  kit.output('kubeconfig-path', kubeconfigPath)
+function publish(path: string, kubeconfigPath: string, io: AccessIo): void {
+  io.exportVariable('KUBECONFIG', path)
+  io.output('kubeconfig-path', kubeconfigPath)
 }
 
 /** @throws UserError when the API can't be reached as `api-access` says */
 export async function exportAccess(
   access: ApiConnection,
   kubeconfig: KubeconfigFile,
-  kit: AccessKit,
+  io: AccessIo,
 ): Promise<void> {
   // Outside of a workflow there is no next step, and no post step that would close the session.
-  if (!kit.hasPostStep) return publish(kubeconfig.path, kubeconfig.path, kit)
-  const relayed = await openRelay(access, kubeconfig, kit)
-  if (relayed) return publish(relayed, relayed, kit)
+  if (!io.hasPostStep) return publish(kubeconfig.path, kubeconfig.path, io)
+  const relayed = await openRelay(access, kubeconfig, io)
+  if (relayed) return publish(relayed, relayed, io)
   const missingAtBalancer = findApiFault(kubeconfig.api, BALANCER_MS)
   const source = await findSource(access.aws, access.spec.clusterName)
   if (access.spec.apiAccess === 'session' && source.hasSessions) {
-    const local = await openSession(access, kubeconfig, kit)
+    const local = await openSession(access, kubeconfig, io)
     // The output keeps the load balancer's address where it works: a container of the job can't use the session on loopback.
-    return publish(local, (await missingAtBalancer) ? local : kubeconfig.path, kit)
+    return publish(local, (await missingAtBalancer) ? local : kubeconfig.path, io)
   }
   const missing = await missingAtBalancer
   if (missing) throw source.unreachableApi(kubeconfig.api.server, missing)
-  publish(kubeconfig.path, kubeconfig.path, kit)
+  publish(kubeconfig.path, kubeconfig.path, io)
 }
 
 /** The local cloud forwards a port on loopback to each listener of a load balancer. @returns the path of a kubeconfig for it, if there is one */
-async function openRelay({ spec }: ApiConnection, { api }: KubeconfigFile, kit: AccessKit) {
+async function openRelay({ spec }: ApiConnection, { api }: KubeconfigFile, io: AccessIo) {
   const { hostname, port } = new URL(api.server)
   const relay = (await currentCloud().findRelays?.(hostname))?.[Number(port)]
   if (!relay) return undefined
   const relayed = { ...api, server: `https://${relay}` }
   await waitFor({
-    ...kit,
+    ...io,
     what: `the API of ${spec.clusterName} at ${relayed.server}`,
     withinSeconds: READY_SECONDS,
     next: 'The local cloud’s load balancer has no healthy server.',
     probe: () => probeApi(relayed),
   })
-  return writeLocalKubeconfig(spec.clusterName, relayed, kit)
+  return writeLocalKubeconfig(spec.clusterName, relayed, io)
 }
 
 async function probeApi(api: ApiAddress) {
@@ -99,23 +99,23 @@ async function probeApi(api: ApiAddress) {
 async function openSession(
   { aws, spec: { clusterName: cluster } }: ApiConnection,
   { api }: KubeconfigFile,
-  kit: AccessKit,
+  io: AccessIo,
 ): Promise<string> {
-  const { log, signal, tempDirectory } = kit
+  const { log, signal, tempDirectory } = io
   const { port, ...session } = await startSession(
     {
       cluster,
       region: aws.region,
-      reason: `rke2-action ${runIdentity(kit.env).id}`,
-      endsWithParent: kit.isWholeJob ?? false,
+      reason: `rke2-action ${runIdentity(io.env).id}`,
+      endsWithParent: io.isWholeJob ?? false,
     },
     { log: join(tempDirectory, `${cluster}.session.log`), signal },
   )
-  states.session.save(kit, session)
+  states.session.save(io, session)
   const server = `https://127.0.0.1:${port}`
   try {
     await waitFor({
-      ...kit,
+      ...io,
       what: `the API of ${cluster} through a session`,
       withinSeconds: READY_SECONDS,
       next: '',
@@ -130,20 +130,20 @@ async function openSession(
     await stopProcess(session)
     throw error
   }
-  if (!kit.isWholeJob)
+  if (!io.isWholeJob)
     log.info(`KUBECONFIG connects the next steps to ${cluster} through ${server}, until the job ends`)
-  return await writeLocalKubeconfig(cluster, { ...api, server }, kit)
+  return await writeLocalKubeconfig(cluster, { ...api, server }, io)
 }
 
 /** Why the session that the step opened has ended by itself; undefined while it works, and without a session. */
-export function apiAccessFault(kit: Pick<Kit, 'state'>): string | undefined {
-  const session = states.session.get(kit)
+export function apiAccessFault(io: Pick<ActionIo, 'state'>): string | undefined {
+  const session = states.session.get(io)
   return session && !isRunning(session) ? lastLinesOf(session.log) : undefined
 }
 
 /** At the end of the job: closes the session. Its log may explain a failed job, if anything happened in it. */
 export async function closeApiAccess(
-  { log, state }: Pick<Kit, 'log' | 'state'>,
+  { log, state }: Pick<ActionIo, 'log' | 'state'>,
   jobStatus?: string,
 ): Promise<void> {
   const session = states.session.get({ state })
@@ -167,7 +167,7 @@ export interface KubeconfigFile {
  */
 export async function writeKubeconfig(
   { aws, spec: { clusterName } }: { aws: Pick<Context['aws'], 'ssm'>; spec: { clusterName: string } },
-  { log, tempDirectory }: Pick<Kit, 'log' | 'tempDirectory'>,
+  { log, tempDirectory }: Pick<ActionIo, 'log' | 'tempDirectory'>,
 ): Promise<KubeconfigFile | undefined> {
   const api = await readApiAddress({ aws, spec: { clusterName } }, log)
   if (!api) return undefined
@@ -177,7 +177,7 @@ export async function writeKubeconfig(
 }
 
 /** Whether KUBECONFIG names a file that none of our steps has written. */
-export const hasOwnKubeconfig = ({ env: { KUBECONFIG: path }, tempDirectory }: Kit): boolean =>
+export const hasOwnKubeconfig = ({ env: { KUBECONFIG: path }, tempDirectory }: ActionIo): boolean =>
   Boolean(path && !(path.endsWith('.kubeconfig') && dirname(path) === tempDirectory))
 
 // Marks our own files: never change a user's kubeconfig.
@@ -187,7 +187,7 @@ const LOCAL = '.local.kubeconfig'
 async function writeLocalKubeconfig(
   name: string,
   api: ApiAddress,
-  { tempDirectory, env }: Pick<Kit, 'tempDirectory' | 'env'>,
+  { tempDirectory, env }: Pick<ActionIo, 'tempDirectory' | 'env'>,
 ): Promise<string> {
   const before = env['KUBECONFIG'] ?? ''
   const isOurs = before.endsWith(LOCAL) && dirname(before) === tempDirectory

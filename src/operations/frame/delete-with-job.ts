@@ -26,7 +26,7 @@ import { callerIdentity } from '../../platform/aws/identity.ts'
 import { findInstances } from '../../platform/aws/instances.ts'
 import { type JobRecord, states } from '../../platform/github/job-files.ts'
 import { sourceFor } from '../../platform/machines/find-machines.ts'
-import type { Kit } from '../../runtime/define-action.ts'
+import type { ActionIo } from '../../runtime/define-action.ts'
 import { describeError, JobFailure } from '../../runtime/errors.ts'
 import { step } from '../../runtime/next-step.ts'
 
@@ -41,7 +41,7 @@ const SECONDS_AFTER_CANCEL = 200
 export async function deleteWithJob(
   context: Context<Pick<ClusterSpec, 'clusterName' | 'timeout'>>,
   { lease, record, cancelled }: { lease: LeaseContext; record: JobRecord; cancelled: boolean },
-  kit: Pick<Kit, 'summary' | 'isWholeJob' | 'state'>,
+  io: Pick<ActionIo, 'summary' | 'isWholeJob' | 'state'>,
 ): Promise<void> {
   const { aws, spec, log } = context
   const cluster = spec.clusterName
@@ -51,8 +51,8 @@ export async function deleteWithJob(
     if (!cancelled) throw new JobFailure(description, { code: 'resources-left' })
     log.warning(description)
   }
-  const mismatch = await credentialsMismatch(context, record, kit)
-  if (mismatch) return report(`${mismatch} ${describeExpiry(record, kit)}`)
+  const mismatch = await credentialsMismatch(context, record, io)
+  if (mismatch) return report(`${mismatch} ${describeExpiry(record, io)}`)
   const before = findInstances(aws.ec2, { cluster }).catch(() => [])
   try {
     const { removed, residue, doubtful } = await withLease(
@@ -70,7 +70,7 @@ export async function deleteWithJob(
           leavesRestToSweep: true,
         }),
     )
-    if (doubtful.length) await kit.summary(doubtMarkdown(doubtful))
+    if (doubtful.length) await io.summary(doubtMarkdown(doubtful))
     const doubt = doubtful.length ? `, but ${describeDoubt(doubtful)}` : ''
     if (listResidue(removed).length || !listResidue(residue).length)
       log.info(`${cluster} is deleted (teardown: ${record.teardown})${doubt}`, {
@@ -80,10 +80,10 @@ export async function deleteWithJob(
       })
   } catch (error) {
     const attempt = { error, before: await before }
-    const { outlook, left, costs } = await describeLeftovers(context, attempt, describeExpiry(record, kit))
+    const { outlook, left, costs } = await describeLeftovers(context, attempt, describeExpiry(record, io))
     if (isKept(error)) return log.notice(`${cluster} stays: ${error.message}. ${outlook}`)
     const description = `${cluster} was not fully deleted. ${outlook}`
-    await kit.summary(`## ⚠️ \`${cluster}\` is not fully deleted\n\n${description}${left}`)
+    await io.summary(`## ⚠️ \`${cluster}\` is not fully deleted\n\n${description}${left}`)
     const full = `${description}\n${describeError(error)}${left}`
     if (costs) report(full)
     else log.warning(full, { type: 'deleted', cluster, complete: false })
@@ -105,7 +105,7 @@ async function describeLeftovers(context: Context<ClusterRef>, attempt: Attempt,
 }
 
 /** What happens to a cluster that can't be read any more. Nothing is promised, because a sweep may be refused. */
-function describeExpiry({ machines }: JobRecord, { state }: Pick<Kit, 'state'>): string {
+function describeExpiry({ machines }: JobRecord, { state }: Pick<ActionIo, 'state'>): string {
   const expiry = states.expiry.get({ state }) ?? ''
   if (Date.parse(expiry) === NEVER)
     return `It is protected, so it doesn’t expire. To delete it with all of its data, run ${step('teardown', { protect: false })}.`
@@ -123,7 +123,7 @@ function describeExpiry({ machines }: JobRecord, { state }: Pick<Kit, 'state'>):
 async function credentialsMismatch(
   { aws, spec }: Context<ClusterRef>,
   { account, machines }: JobRecord,
-  { isWholeJob }: Pick<Kit, 'isWholeJob'>,
+  { isWholeJob }: Pick<ActionIo, 'isWholeJob'>,
 ): Promise<string | undefined> {
   const remains = `${spec.clusterName} was not deleted${sourceFor({ machines }).isCharged ? ' and costs money' : ''}`
   try {
@@ -145,7 +145,7 @@ async function credentialsMismatch(
  */
 export async function reportRunningCluster(
   context: Context<Pick<ClusterSpec, 'clusterName' | 'ttl'>>,
-  kit: Pick<Kit, 'summary'>,
+  io: Pick<ActionIo, 'summary'>,
   how: 'was interrupted' | 'failed',
 ): Promise<void> {
   const { spec, aws, clock, log } = context
@@ -179,5 +179,5 @@ export async function reportRunningCluster(
   const event = { type: 'stays', cluster, until, resources, costs } as const
   if (!costs) return log.notice(message, event)
   log.warning(message, event)
-  await kit.summary(`## ⚠️ \`${cluster}\` still exists\n\n${message}`)
+  await io.summary(`## ⚠️ \`${cluster}\` still exists\n\n${message}`)
 }

@@ -20,7 +20,7 @@ import { type JobRecord, states } from '../../platform/github/job-files.ts'
 import { allowRenewal, mayRenew } from '../../platform/github/renew-credentials.ts'
 import { isByHand } from '../../platform/github/run-identity.ts'
 import { stopProcess } from '../../runtime/background-process.ts'
-import type { EndedStep, Kit } from '../../runtime/define-action.ts'
+import type { ActionIo, EndedStep } from '../../runtime/define-action.ts'
 import { describeError, firstLineOf, JobFailure } from '../../runtime/errors.ts'
 import { readInputs } from '../../runtime/inputs.ts'
 import { lifeOf } from '../../runtime/process-mark.ts'
@@ -33,40 +33,40 @@ import { summarizeUsage } from './usage-summary.ts'
 
 /** At the end of the job: deletes the cluster if `teardown` says so, or reports what a cancel left, and releases the lease. @param undo rolls back the work of a cancelled step */
 export async function endJob(
-  kit: Kit<string>,
-  { ended, jobStatus = jobStatusOf(kit.env) }: EndedStep,
+  io: ActionIo<string>,
+  { ended, jobStatus = jobStatusOf(io.env) }: EndedStep,
   undo?: (record: JobRecord) => Promise<void>,
 ): Promise<void> {
   // A failure here must not prevent the deletion of machines.
-  await closeApiAccess(kit, jobStatus).catch((error: unknown) => kit.log.warning(describeError(error)))
-  const record = states.record.get(kit)
+  await closeApiAccess(io, jobStatus).catch((error: unknown) => io.log.warning(describeError(error)))
+  const record = states.record.get(io)
   if (!record) return
   // In a container, the runner's signals reach only `docker exec`, and the step would go on creating machines.
   if (!ended && record.process.pid !== process.pid && lifeOf(record.process.mark) === 'living')
     await stopProcess(record.process)
-  await renewLostCredentials(record, kit)
-  const lease = leaseContext(record, kit)
+  await renewLostCredentials(record, io)
+  const lease = leaseContext(record, io)
   const job = { ended, status: jobStatus }
-  const failure = await awaitVerdict(job, kit)
+  const failure = await awaitVerdict(job, io)
   try {
-    await stopHeartbeat(record.clusterName, kit)
+    await stopHeartbeat(record.clusterName, io)
     if (!ended && record.heldLease) await undo?.(record)
     const failed = record.failed || failure !== undefined
-    if (hasFailed({ ...job, failed })) await explainFailure(record, kit)
+    if (hasFailed({ ...job, failed })) await explainFailure(record, io)
     // A command ends sooner than the job, and so sooner than the job's cloud.
-    if (!currentCloud().endsWithJob || kit.isWholeJob)
-      await finishCluster({ ...record, failed }, lease, job, kit)
+    if (!currentCloud().endsWithJob || io.isWholeJob)
+      await finishCluster({ ...record, failed }, lease, job, io)
   } finally {
     if (!record.leavesLease)
       await releaseLeases(lease).catch((error: unknown) =>
-        kit.log.warning(
+        io.log.warning(
           `the lease on ${lease.cluster} could not be released, so other jobs find the cluster busy until the lease expires: ${firstLineOf(error)}`,
         ),
       )
-    await stopRecorders(record.clusterName, kit)
+    await stopRecorders(record.clusterName, io)
   }
   if (failure) throw failure
-  if (!kit.isWholeJob) endChain(record.clusterName, kit, ended && !hasFailed({ ...job, ...record }))
+  if (!io.isWholeJob) endChain(record.clusterName, io, ended && !hasFailed({ ...job, ...record }))
 }
 
 type JobEnding = Pick<EndedJob, 'ended' | 'status'>
@@ -75,17 +75,17 @@ type JobEnding = Pick<EndedJob, 'ended' | 'status'>
  * With `wait-for: nodes` the verdict comes now, before the cluster is deleted. A cancelled job has no time for it, and is not green anyway.
  * @returns why the job fails, if it does. That is logged already, as the deletion may fail too
  */
-async function awaitVerdict(job: JobEnding, kit: Kit<string>): Promise<JobFailure | undefined> {
-  if (!awaitsVerdict(kit)) return undefined
+async function awaitVerdict(job: JobEnding, io: ActionIo<string>): Promise<JobFailure | undefined> {
+  if (!awaitsVerdict(io)) return undefined
   if (!job.ended || isCancelled(job)) {
-    await stopVerification(kit)
+    await stopVerification(io)
     return undefined
   }
   try {
-    await finishVerification(kit)
+    await finishVerification(io)
     return undefined
   } catch (error) {
-    kit.log.error(describeError(error))
+    io.log.error(describeError(error))
     return new JobFailure(firstLineOf(error), { code: 'verification-failed', cause: error })
   }
 }
@@ -94,32 +94,32 @@ async function finishCluster(
   record: JobRecord,
   lease: LeaseContext,
   { ended, status }: JobEnding,
-  kit: Kit<string>,
+  io: ActionIo<string>,
 ): Promise<void> {
   const job = { ...record, ended, keepOnFailure: record.hold !== undefined, status }
   const end = jobEnd(job)
-  const log = kit.log.scoped('teardown')
-  const context = openContext(record, { ...kit, log })
-  if (end === 'delete') return deleteWithJob(context, { lease, record, cancelled: isCancelled(job) }, kit)
+  const log = io.log.scoped('teardown')
+  const context = openContext(record, { ...io, log })
+  if (end === 'delete') return deleteWithJob(context, { lease, record, cancelled: isCancelled(job) }, io)
   if (!isByHand(context.run) && isFailedStart(record, status))
     await recordFailure(context).catch((error: unknown) =>
       log.info(`a cleanup job that is re-run alone will keep ${record.clusterName}: ${firstLineOf(error)}`),
     )
   // When the step itself failed, it has held the cluster already. This is for failures of later steps.
   const heldUntil = end === 'hold' && !record.failed && (await hold(context, record.hold ?? 0))
-  if (heldUntil) kit.output('expires-at', timeTag(heldUntil))
+  if (heldUntil) io.output('expires-at', timeTag(heldUntil))
   if (record.existedBefore && record.teardown === 'on-failure') log.notice(describeKept(record))
   // Of the six actions, only provision-nodes has `logsOf`.
   if (record.logsOf)
-    await summarizeUsage(record, status, kit).catch((error: unknown) =>
-      kit.log.warning(`the summary does not say how to use ${record.clusterName}: ${firstLineOf(error)}`),
+    await summarizeUsage(record, status, io).catch((error: unknown) =>
+      io.log.warning(`the summary does not say how to use ${record.clusterName}: ${firstLineOf(error)}`),
     )
   if (!isLeftover(job)) return
   // The run may have been refused, or another one have taken the cluster over.
   if (record.heldLease && (await hasLease(lease)))
-    await reportRunningCluster(openContext(record, kit), kit, ended ? 'failed' : 'was interrupted')
+    await reportRunningCluster(openContext(record, io), io, ended ? 'failed' : 'was interrupted')
   else if (!ended)
-    kit.log.notice(
+    io.log.notice(
       `The run was interrupted and does not hold the lease on ${record.clusterName}. The cluster may belong to another run, so it was not changed.`,
     )
 }
@@ -144,14 +144,14 @@ const describeKept = ({ clusterName, isAgeUnknown }: JobRecord) =>
     ? `${clusterName} may have worked before this run, as a server didn’t answer. So teardown: on-failure does not delete it`
     : `${clusterName} existed and worked before this run, so teardown: on-failure does not delete it`
 
-const jobStatusOf = (env: Kit['env']): string => readInputs(z.object(jobStatusInput), env)['job-status']
+const jobStatusOf = (env: ActionIo['env']): string => readInputs(z.object(jobStatusInput), env)['job-status']
 
 /** @param spec of a post step, it has the job's id: a step may have emptied the job's directory */
 export function leaseContext(
   spec: ClusterRef & Partial<Pick<ClusterSpec, 'awsRegion' | 'tags'> & Pick<JobRecord, 'job'>>,
-  kit: Kit,
+  io: ActionIo,
 ): LeaseContext {
-  const account = openAccount(spec.awsRegion, kit)
+  const account = openAccount(spec.awsRegion, io)
   return {
     ...account,
     run: { ...account.run, job: spec.job ?? account.run.job },
@@ -166,7 +166,7 @@ export function leaseContext(
  */
 export async function renewLostCredentials(
   { awsRegion, role }: Pick<JobRecord, 'awsRegion' | 'role'>,
-  { log }: Pick<Kit, 'log'>,
+  { log }: Pick<ActionIo, 'log'>,
   env: NodeJS.ProcessEnv = process.env,
 ): Promise<void> {
   if (!role || !mayRenew(env)) return

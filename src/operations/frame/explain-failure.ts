@@ -4,7 +4,7 @@ import { type JobRecord, jobFiles } from '../../platform/github/job-files.ts'
 import { recordingOf } from '../../platform/github/job-records.ts'
 import { jobRedaction } from '../../platform/github/job-secrets.ts'
 import { anySignal } from '../../runtime/any-signal.ts'
-import type { Kit } from '../../runtime/define-action.ts'
+import type { ActionIo } from '../../runtime/define-action.ts'
 import { firstLineOf, UserError } from '../../runtime/errors.ts'
 import { OUTCOME } from '../../runtime/events.ts'
 import {
@@ -21,29 +21,29 @@ const MAX_SECONDS = 45
 export const QUERY = { maxLines: 200, maxPacked: 85_000, withinSeconds: 20 }
 
 /** After a failed job: names the cause, and prints the logs of `logs-of`. Takes at most 45 seconds, and never throws. */
-export async function explainFailure(record: JobRecord, kit: Kit): Promise<void> {
+export async function explainFailure(record: JobRecord, io: ActionIo): Promise<void> {
   const { clusterName: cluster, logsOf } = record
-  if (record.failed) jobFiles.clusterFailed.set(kit.env)
+  if (record.failed) jobFiles.clusterFailed.set(io.env)
   if (!logsOf) return
-  const log = kit.log.scoped('pods')
+  const log = io.log.scoped('pods')
   const ended = new AbortController()
-  const signal = anySignal(kit.signal, ended.signal)
+  const signal = anySignal(io.signal, ended.signal)
   // A request to AWS that hangs does not end with the signal.
   const deadline = async (): Promise<never> => {
-    await kit.clock.sleep(MAX_SECONDS * 1000, signal)
+    await io.clock.sleep(MAX_SECONDS * 1000, signal)
     throw new UserError(`no response within ${MAX_SECONDS} seconds`, { code: 'no-answer' })
   }
   try {
-    const scene = await Promise.race([readCluster(record, logsOf, { ...kit, signal }), deadline()])
+    const scene = await Promise.race([readCluster(record, logsOf, { ...io, signal }), deadline()])
     if (!scene) return
-    const found = reportWorkloads({ ...scene, ...jobFiles.verdict(cluster).tryRead(kit.env) }, logsOf)
-    const report = redactWorkloads(found, jobRedaction(kit.env))
-    if (report.problems.some(({ kind }) => kind === 'node')) jobFiles.clusterFailed.set(kit.env)
+    const found = reportWorkloads({ ...scene, ...jobFiles.verdict(cluster).tryRead(io.env) }, logsOf)
+    const report = redactWorkloads(found, jobRedaction(io.env))
+    if (report.problems.some(({ kind }) => kind === 'node')) jobFiles.clusterFailed.set(io.env)
     log[report.hasCause ? 'warning' : 'info'](report.first, OUTCOME)
     for (const line of [...report.lines, ...report.logs.map(logText)]) log.info(line, OUTCOME)
-    await kit.summary(workloadSummary(cluster, report))
+    await io.summary(workloadSummary(cluster, report))
   } catch (error) {
-    jobFiles.clusterFailed.set(kit.env)
+    jobFiles.clusterFailed.set(io.env)
     log.info(`the pods of ${cluster} could not be listed: ${firstLineOf(error)}`, OUTCOME)
   } finally {
     ended.abort()
@@ -54,10 +54,10 @@ export async function explainFailure(record: JobRecord, kit: Kit): Promise<void>
 async function readCluster(
   record: JobRecord,
   logsOf: string[],
-  kit: Kit,
+  io: ActionIo,
 ): Promise<DiagnosisInput | undefined> {
-  const context = openContext(record, kit)
+  const context = openContext(record, io)
   const servers = (await context.nodes()).servers.filter(({ state }) => state === 'running')
-  const recording = recordingOf(record.clusterName, kit)
+  const recording = recordingOf(record.clusterName, io)
   return servers.length ? readScene(context, servers, { ...QUERY, logsOf, recording }) : undefined
 }

@@ -69,8 +69,8 @@ export async function startHeartbeat(recording: Recording): Promise<Recording['h
 export async function runHeartbeat(): Promise<void> {
   const { env, argv } = process
   const recording = recordingSchema.parse(JSON.parse(env[RECORDING] ?? '{}'))
-  const kit = { env, log: fileLog(() => {}), clock: systemClock, signal: new AbortController().signal }
-  const context = openContext(recording, kit)
-  await allowRenewalOfCaller(context.aws, kit)
+  const io = { env, log: fileLog(() => {}), clock: systemClock, signal: new AbortController().signal }
+  const context = openContext(recording, io)
+  await allowRenewalOfCaller(context.aws, io)
   await keepRecording(context, recording, () => !argv[2] || mayBeRunning(argv[2]))
 }

@@ -17,7 +17,7 @@ import { noteUse } from '../../platform/github/job-records.ts'
 import { runUrl } from '../../platform/github/run-url.ts'
 import { cacheProbes } from '../../platform/nodes/cache-probes.ts'
 import { deferAbort } from '../../runtime/defer-abort.ts'
-import type { Kit } from '../../runtime/define-action.ts'
+import type { ActionIo } from '../../runtime/define-action.ts'
 import type { Parsed } from '../../runtime/inputs.ts'
 import { thisStep } from '../../runtime/next-step.ts'
 import { measureChange } from '../../verify/measure-change.ts'
@@ -36,43 +36,43 @@ import { withClusterLease } from './with-cluster-lease.ts'
 export async function operate<Inputs extends Parsed, Planned extends Plan, Output extends string>(
   operation: Operation<Inputs, Planned, Output>,
   inputs: Inputs & { readonly 'dry-run'?: boolean },
-  given: Kit<Output>,
+  given: ActionIo<Output>,
 ): Promise<Planned> {
   const { spec, requested } = readRequest(inputs.given, given.log)
   const deferred = deferAbort(given.signal)
   // The frame sets only outputs that the operation has asked for.
-  const kit = { ...(given as Kit<string>), signal: deferred.signal, deferred }
+  const io = { ...(given as ActionIo<string>), signal: deferred.signal, deferred }
   const plan = async (opened: Context) => {
     const planned = await planOperation(operation, opened, { options: inputs, requested })
-    if (operation.reportsSteps) kit.output('steps', JSON.stringify(planned.plan.steps))
+    if (operation.reportsSteps) io.output('steps', JSON.stringify(planned.plan.steps))
     return planned
   }
   if (inputs['dry-run']) {
-    const opened = openContext(spec, kit)
-    await assertSameCluster(opened.aws, spec.clusterName, kit)
+    const opened = openContext(spec, io)
+    await assertSameCluster(opened.aws, spec.clusterName, io)
     return (await plan(opened)).plan
   }
 
-  if (!kit.isWholeJob) noteUserSettings(spec.clusterName, inputs.given, kit.env)
-  const leased = { ...kit, shares: operation.sharesCluster }
+  if (!io.isWholeJob) noteUserSettings(spec.clusterName, inputs.given, io.env)
+  const leased = { ...io, shares: operation.sharesCluster }
   return withClusterLease(spec, leased, async (opened, note) => {
     const run = async () => {
-      const startedAt = kit.clock.now()
-      await assertSameCluster(opened.aws, spec.clusterName, kit)
+      const startedAt = io.clock.now()
+      await assertSameCluster(opened.aws, spec.clusterName, io)
       await (operation.repairsRoles ? repairRoles : assertRolesExist)(opened)
       // Only the phases get the cache: checks, drills and changes must see how the nodes change.
       const runner = operation.cachesProbes ? cacheProbes(opened.runner) : opened.runner
       if (runner !== opened.runner) void askEarly({ ...opened, runner })
       const { context, plan: planned } = await plan(opened)
-      const work = operation.work(planned, inputs, { ...kit, note })
+      const work = operation.work(planned, inputs, { ...io, note })
       // Register the teardown after planning, so that a mistyped name can't delete another cluster.
-      note({ heldLease: true, ...(await prepareTeardown(context, work, kit)) })
+      note({ heldLease: true, ...(await prepareTeardown(context, work, io)) })
       if (work.explainsFailure) {
         note({ logsOf: spec.logsOf })
-        prepareRecording(opened, kit)
+        prepareRecording(opened, io)
       }
       const outputs =
-        operation.reportsCluster === false ? async () => {} : () => setClusterOutputs(context, kit)
+        operation.reportsCluster === false ? async () => {} : () => setClusterOutputs(context, io)
       await withExpiryExtended(context, () =>
         runSteps([
           outputs,
@@ -80,30 +80,30 @@ export async function operate<Inputs extends Parsed, Planned extends Plan, Outpu
           { if: 'always', run: () => outputs().catch(() => undefined) },
           () =>
             (work.aroundChange ?? ((rest) => rest()))(() =>
-              changeAndVerify(context, work, { kit, startedAt, outputs }),
+              changeAndVerify(context, work, { io, startedAt, outputs }),
             ),
-          async () => work.startsRecording && startRecording(context, kit),
+          async () => work.startsRecording && startRecording(context, io),
           async () => work.onSuccess?.(context),
           ...(work.onFailure?.(context) ?? []),
         ]),
       ).catch((error: unknown) => {
-        throw pointToSettings(error, readUserSettings(context.spec, kit.env))
+        throw pointToSettings(error, readUserSettings(context.spec, io.env))
       })
       return planned
     }
-    if (operation.isShort?.(inputs, kit)) return run()
-    return withRenewedCredentials(opened, kit.env, run, `If they expire, run ${thisStep()} again to resume.`)
+    if (operation.isShort?.(inputs, io)) return run()
+    return withRenewedCredentials(opened, io.env, run, `If they expire, run ${thisStep()} again to resume.`)
   })
 }
 
 async function changeAndVerify(
   given: Context,
   { change, verify, checkChange }: Work,
-  { kit, startedAt, outputs }: { kit: Kit<string>; startedAt: number; outputs: () => Promise<void> },
+  { io, startedAt, outputs }: { io: ActionIo<string>; startedAt: number; outputs: () => Promise<void> },
 ): Promise<void> {
   const during =
     change &&
-    (await measureChange(given, change, kit, (measured) =>
+    (await measureChange(given, change, io, (measured) =>
       runPhases(change.phases, measured).finally(() => outputs().catch(() => undefined)),
     ))
   if (!verify) {
@@ -111,24 +111,28 @@ async function changeAndVerify(
     const failed = (await checkChange?.(given)) ?? []
     const verdict = failed.length ? 'fail' : during.verdict
     const report = { ...during, verdict, findings: [...failed, ...during.findings] }
-    return publishReport(report, { ...kit, log: kit.log.scoped(change.name) }, change.paths)
+    return publishReport(report, { ...io, log: io.log.scoped(change.name) }, change.paths)
   }
   // A change may have brought another version.
   const context = verify['wait-for'] ? given : await withRunningVersions(given)
   await runSteps([
-    () => verifyRun(context, verify, { ...kit, log: kit.log.scoped('verify-ha') }, { startedAt, during }),
-    ...endVerification(context, verify, kit),
+    () => verifyRun(context, verify, { ...io, log: io.log.scoped('verify-ha') }, { startedAt, during }),
+    ...endVerification(context, verify, io),
   ])
 }
 
 /** What the post step needs to end the job. Says so before any work if another run created a cluster that this one may delete. */
-async function prepareTeardown(context: Context, { mayDelete }: Work, kit: Kit): Promise<Partial<JobRecord>> {
+async function prepareTeardown(
+  context: Context,
+  { mayDelete }: Work,
+  io: ActionIo,
+): Promise<Partial<JobRecord>> {
   const { aws, changes, log, run, spec } = context
   const { clusterName: cluster, teardown, machines } = spec
   const isAgeUnknown = changes?.mayHaveRun
   const existedBefore = isAgeUnknown || changes?.progress !== 'new'
   if (!mayDelete || teardown === 'never') return { existedBefore, isAgeUnknown }
-  if (!kit.isWholeJob) noteUse(kit.env, cluster, 'deletes')
+  if (!io.isWholeJob) noteUse(io.env, cluster, 'deletes')
   const [{ account }, owner] = await Promise.all([callerIdentity(aws.sts), ownership(context)])
   const end =
     teardown === 'on-failure' && existedBefore

@@ -15,7 +15,7 @@ import { assertClusterExists } from '../../phases/known-clusters.ts'
 import { checkUnfinished, type Tolerance } from '../../phases/unfinished.ts'
 import { currentCloud } from '../../platform/aws/cloud.ts'
 import type { DeferredAbort } from '../../runtime/defer-abort.ts'
-import type { Kit } from '../../runtime/define-action.ts'
+import type { ActionIo } from '../../runtime/define-action.ts'
 import { settingOf, step } from '../../runtime/next-step.ts'
 import type { MeasuredChange } from '../../verify/measure-change.ts'
 import type { Finding } from '../../verify/report/report.ts'
@@ -84,11 +84,11 @@ export interface Operation<Inputs, Planned extends Plan, Output extends string =
   /** Whether jobs of one run may all do this to one cluster, each between the steps of the others. */
   readonly sharesCluster?: boolean
   /** Whether it ends before the job's credentials do. */
-  isShort?(inputs: Inputs, kit: Kit): boolean
+  isShort?(inputs: Inputs, io: ActionIo): boolean
   work(
     plan: Planned,
     inputs: Inputs,
-    kit: Kit<Output> & { readonly deferred: DeferredAbort; readonly note: Note },
+    io: ActionIo<Output> & { readonly deferred: DeferredAbort; readonly note: Note },
   ): Work
 }
 

@@ -5,12 +5,12 @@ import { timeTag } from '../../decisions/state/tags.ts'
 import { type Estimate, estimateCost } from '../../phases/plan/estimate-cost.ts'
 import { currentCloud } from '../../platform/aws/cloud.ts'
 import { states } from '../../platform/github/job-files.ts'
-import type { Kit } from '../../runtime/define-action.ts'
+import type { ActionIo } from '../../runtime/define-action.ts'
 
 export type ClusterOutput = 'cluster' | 'rke2-version' | 'expires-at'
 
 /** Sets the outputs that are already known. */
-export async function setClusterOutputs(context: Context, kit: Kit<ClusterOutput>): Promise<void> {
+export async function setClusterOutputs(context: Context, io: ActionIo<ClusterOutput>): Promise<void> {
   const [{ servers, agents }, balancer] = await Promise.all([context.nodes(), context.balancer()])
   const host = balancer?.host ?? (context.spec.balancer === 'none' ? servers[0]?.privateIp : undefined)
   // The load balancer's name means nothing on the host of a local cloud.
@@ -20,7 +20,7 @@ export async function setClusterOutputs(context: Context, kit: Kit<ClusterOutput
   const { expose } = context.spec
   const addressesOf = (nodes: readonly ClusterNode[]) =>
     nodes.map(({ name, privateIp }) => ({ name, address: privateIp }))
-  kit.output(
+  io.output(
     'cluster',
     JSON.stringify({
       name: context.spec.clusterName,
@@ -37,17 +37,17 @@ export async function setClusterOutputs(context: Context, kit: Kit<ClusterOutput
   )
   const node = [...servers, ...agents][0]
   if (!node) return
-  kit.output('rke2-version', node.rke2Version)
+  io.output('rke2-version', node.rke2Version)
   if (Number.isNaN(node.expiresAt)) return
-  kit.output('expires-at', timeTag(node.expiresAt))
-  states.expiry.save(kit, timeTag(node.expiresAt))
+  io.output('expires-at', timeTag(node.expiresAt))
+  states.expiry.save(io, timeTag(node.expiresAt))
 }
 
 export type CostOutput = 'cost-estimate-usd'
-type CostKit = Pick<Kit<CostOutput>, 'log' | 'output'>
+type CostIo = Pick<ActionIo<CostOutput>, 'log' | 'output'>
 
 /** Sets the output and logs the cost, or why it is unknown. */
-export function reportCost(estimate: Estimate, { log, output }: CostKit): void {
+export function reportCost(estimate: Estimate, { log, output }: CostIo): void {
   if ('unknown' in estimate) {
     output('cost-estimate-usd', '')
     log[estimate.isUnexpected ? 'warning' : 'info'](`no cost estimate: ${estimate.unknown}`, { type: 'cost' })
@@ -70,7 +70,7 @@ export function reportCost(estimate: Estimate, { log, output }: CostKit): void {
 }
 
 /** Estimates the cost and reports it. Never throws. */
-export const estimateAndReportCost = async (context: Context, kit: CostKit): Promise<void> =>
+export const estimateAndReportCost = async (context: Context, io: CostIo): Promise<void> =>
   currentCloud().hasPrices
-    ? reportCost(await estimateCost(context), kit)
-    : kit.output('cost-estimate-usd', usdText(0))
+    ? reportCost(await estimateCost(context), io)
+    : io.output('cost-estimate-usd', usdText(0))

@@ -6,7 +6,7 @@ import { jobFiles, RECORDING, type Recording, states } from '../../platform/gith
 import { recordingOf } from '../../platform/github/job-records.ts'
 import { stopRecorderScript } from '../../platform/nodes/recorder-scripts.ts'
 import { stopProcess } from '../../runtime/background-process.ts'
-import type { Kit } from '../../runtime/define-action.ts'
+import type { ActionIo } from '../../runtime/define-action.ts'
 import {
   keepRecording,
   MAX_SECONDS,
@@ -27,9 +27,9 @@ interface Keeper {
   beat?(context: Context, recording: Recording): Promise<Recording['heartbeat']>
 }
 
-const inMemory = (kit: Kit): Keeper => ({
-  find: () => states.recording.get(kit),
-  share: (recording) => kit.exportVariable(RECORDING, JSON.stringify(recording)),
+const inMemory = (io: ActionIo): Keeper => ({
+  find: () => states.recording.get(io),
+  share: (recording) => io.exportVariable(RECORDING, JSON.stringify(recording)),
   async beat(context, recording) {
     const ended = new AbortController()
     heartbeats.set(recording.id, ended)
@@ -38,65 +38,65 @@ const inMemory = (kit: Kit): Keeper => ({
   },
 })
 
-const inFiles = (kit: Kit): Keeper => ({
-  find: (cluster) => recordingOf(cluster, kit),
-  share: (recording) => jobFiles.recording(recording.clusterName).tryWrite(kit.env, recording),
+const inFiles = (io: ActionIo): Keeper => ({
+  find: (cluster) => recordingOf(cluster, io),
+  share: (recording) => jobFiles.recording(recording.clusterName).tryWrite(io.env, recording),
   ...(!currentCloud().endsWithJob && { beat: (_, recording) => startHeartbeat(recording) }),
 })
 
-const keeperOf = (kit: Kit) => (kit.isWholeJob ? inMemory : inFiles)(kit)
+const keeperOf = (io: ActionIo) => (io.isWholeJob ? inMemory : inFiles)(io)
 
 /** Gives the job a recording. The first step to ask also ends it, because its post step runs last. */
-export function prepareRecording({ aws, spec }: Context, kit: Kit): void {
+export function prepareRecording({ aws, spec }: Context, io: ActionIo): void {
   const { clusterName, apiAccess } = spec
   // Without the user's command, `up` connects to no API, and nothing follows it.
-  if (!kit.hasPostStep || (kit.isWholeJob && apiAccess === 'none')) return
-  const { find, share } = keeperOf(kit)
+  if (!io.hasPostStep || (io.isWholeJob && apiAccess === 'none')) return
+  const { find, share } = keeperOf(io)
   const earlier = find(clusterName)
   const logsOf = [...new Set([...(earlier?.logsOf ?? []), ...spec.logsOf])]
   const recording = { id: randomUUID(), clusterName, awsRegion: aws.region, ...earlier, logsOf }
-  if (!earlier) states.recording.save(kit, recording)
+  if (!earlier) states.recording.save(io, recording)
   share(recording)
 }
 
 /** Lets the servers record, if the job has a recording. Those that do already go on. Never throws. */
-export async function startRecording(context: Context, kit: Kit): Promise<void> {
-  const { find, share, beat } = keeperOf(kit)
+export async function startRecording(context: Context, io: ActionIo): Promise<void> {
+  const { find, share, beat } = keeperOf(io)
   const recording = find(context.spec.clusterName)
   if (!recording) return
   const starts = await renewRecorders(context, recording, beat ? {} : { seconds: MAX_SECONDS }).catch(
     () => [],
   )
   if (starts.length) recording.since ??= Math.max(...starts)
-  else kit.log.info('no server has begun to record, so a failed job may be explained without deleted objects')
+  else io.log.info('no server has begun to record, so a failed job may be explained without deleted objects')
   recording.heartbeat ??= await beat?.(context, recording).catch(() => undefined)
-  if (states.recording.get(kit)) states.recording.save(kit, recording)
+  if (states.recording.get(io)) states.recording.save(io, recording)
   share(recording)
 }
 
 /** Restarts the recorders that a reboot has ended. Never throws. */
-export async function resumeRecording(context: Context, kit: Kit): Promise<void> {
-  const recording = recordingOf(context.spec.clusterName, kit)
+export async function resumeRecording(context: Context, io: ActionIo): Promise<void> {
+  const recording = recordingOf(context.spec.clusterName, io)
   const life = currentCloud().endsWithJob ? { seconds: MAX_SECONDS } : {}
   if (recording?.since) await renewRecorders(context, recording, life).catch(() => [])
 }
 
-const ownRecording = (cluster: string, kit: Kit) =>
-  states.recording.get(kit) && keeperOf(kit).beat ? recordingOf(cluster, kit) : undefined
+const ownRecording = (cluster: string, io: ActionIo) =>
+  states.recording.get(io) && keeperOf(io).beat ? recordingOf(cluster, io) : undefined
 
 /** In the post step. The recorders then live for at least another seven minutes. */
-export async function stopHeartbeat(cluster: string, kit: Kit): Promise<void> {
-  const { id = '', heartbeat } = ownRecording(cluster, kit) ?? {}
+export async function stopHeartbeat(cluster: string, io: ActionIo): Promise<void> {
+  const { id = '', heartbeat } = ownRecording(cluster, io) ?? {}
   heartbeats.get(id)?.abort()
   if (heartbeat) await stopProcess(heartbeat)
 }
 
 /** In the post step, on the servers that are left. Never throws: without a heartbeat they end anyway. */
-export async function stopRecorders(cluster: string, kit: Kit): Promise<void> {
-  const recording = ownRecording(cluster, kit)
+export async function stopRecorders(cluster: string, io: ActionIo): Promise<void> {
+  const recording = ownRecording(cluster, io)
   if (!recording?.since) return
-  const context = openContext(recording, kit)
+  const context = openContext(recording, io)
   const servers = await runningServers(context).catch(() => [])
-  const script = { ...stopRecorderScript(recording.id), deadline: kit.clock.now() + WAIT_MS }
+  const script = { ...stopRecorderScript(recording.id), deadline: io.clock.now() + WAIT_MS }
   await Promise.allSettled(servers.map((server) => context.runner.run(script, [server])))
 }

@@ -2,7 +2,7 @@ import { cancelledBySignals } from '../../entry/cli/cancel.ts'
 import type { CommandCall } from '../../entry/cli/commands.ts'
 import { exitCodes } from '../../entry/cli/exit-codes.ts'
 import { print, printRecord } from '../../entry/cli/output.ts'
-import { createKit } from '../../entry/cli/run-action.ts'
+import { createIo } from '../../entry/cli/run-action.ts'
 import { reportMissingProgram } from '../../entry/cli/run-command.ts'
 import { NO_PROGRAM } from '../../entry/cli/run-program.ts'
 import { conclude, newSession, runWithEnd, type UseRun, useProgram } from '../../entry/cli/run-with-end.ts'
@@ -37,13 +37,13 @@ const keepConnected: UseRun = async ({ call, session, signal }) => {
   const path = session.variables.get('KUBECONFIG')
   print(call, `\nIn another terminal:\n\n  export KUBECONFIG=${path}\n\nCtrl-C here closes the connection.`)
   printRecord(call, 'ready', { kubeconfig: path })
-  const kit = createKit(
+  const io = createIo(
     session,
     quietScreen(() => {}),
     signal,
   )
   while (!signal.aborted) {
-    const fault = apiAccessFault(kit)
+    const fault = apiAccessFault(io)
     if (fault !== undefined)
       return { exitCode: exitCodes.failed, error: `the connection has ended:\n${fault}` }
     await systemClock.sleep(CHECK_EVERY_MS, signal).catch(() => undefined)

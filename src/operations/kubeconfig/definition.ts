@@ -22,9 +22,9 @@ export const kubeconfig = defineOperation({
     'kubeconfig-path':
       'Path of the admin kubeconfig, readable in this job only. It has the load balancer’s address if this machine can reach it. Otherwise it is the same file as KUBECONFIG.',
   },
-  run: async (given, kit): Promise<unknown> => (await import('./kubeconfig.ts')).runKubeconfig(given, kit),
-  post: async (kit, { jobStatus }): Promise<void> =>
-    (await import('../frame/api-access.ts')).closeApiAccess(kit, jobStatus),
+  run: async (given, io): Promise<unknown> => (await import('./kubeconfig.ts')).runKubeconfig(given, io),
+  post: async (io, { jobStatus }): Promise<void> =>
+    (await import('../frame/api-access.ts')).closeApiAccess(io, jobStatus),
   command: {
     name: 'kubeconfig',
     position: 70,

@@ -6,19 +6,19 @@ import { didYouMean } from '../../decisions/values/did-you-mean.ts'
 import { assertSameCluster } from '../../phases/assert-same-cluster.ts'
 import { type AwsClients, awsClients } from '../../platform/aws/clients.ts'
 import { findInstances } from '../../platform/aws/instances.ts'
-import type { Kit } from '../../runtime/define-action.ts'
+import type { ActionIo } from '../../runtime/define-action.ts'
 import { UserError } from '../../runtime/errors.ts'
 import { step } from '../../runtime/next-step.ts'
 import { exportAccess, writeKubeconfig } from '../frame/api-access.ts'
 
 export async function runKubeconfig(
   inputs: Pick<Settings, 'cluster-name' | 'aws-region' | 'api-access'>,
-  kit: Kit<'kubeconfig-path'>,
+  io: ActionIo<'kubeconfig-path'>,
 ): Promise<void> {
   const { 'cluster-name': clusterName, 'aws-region': region, 'api-access': apiAccess } = inputs
-  const access = { aws: awsClients(regionOf(region, kit.env)), spec: { clusterName, apiAccess } }
-  await assertSameCluster(access.aws, clusterName, kit)
-  const file = await writeKubeconfig(access, kit)
+  const access = { aws: awsClients(regionOf(region, io.env)), spec: { clusterName, apiAccess } }
+  await assertSameCluster(access.aws, clusterName, io)
+  const file = await writeKubeconfig(access, io)
   if (!file) {
     const message = `${clusterName} has no kubeconfig in ${access.aws.region}${await suggestCluster(access.aws, clusterName)}`
     throw new UserError(message, {
@@ -26,12 +26,12 @@ export async function runKubeconfig(
       hint: 'Check cluster-name and aws-region. A cluster has a kubeconfig as soon as its first server is up.',
     })
   }
-  const endsAt = impendingExpiry(file.api, kit.clock.now())
+  const endsAt = impendingExpiry(file.api, io.clock.now())
   if (endsAt)
-    kit.log.warning(
+    io.log.warning(
       `The certificate in the kubeconfig of ${clusterName} is valid until ${new Date(endsAt).toISOString().slice(0, 10)}. To renew it, run ${step('upgrade', { restart: true })}.`,
     )
-  await exportAccess(access, file, { ...kit, log: kit.log.scoped('api-access') })
+  await exportAccess(access, file, { ...io, log: io.log.scoped('api-access') })
 }
 
 /** `: did you mean "staging"?`, or empty. Also empty if the role may not list machines. */

@@ -25,7 +25,7 @@ export const list = defineOperation({
     backups:
       'With the input backups, a JSON list: url (for restore-from), takenAt and bytes. By folder, then the oldest first.',
   },
-  run: async (given, kit): Promise<unknown> => (await import('./list.ts')).runList(given, kit),
+  run: async (given, io): Promise<unknown> => (await import('./list.ts')).runList(given, io),
   command: {
     name: 'list',
     position: 110,

@@ -11,7 +11,7 @@ import { newestSave, type Save } from '../../features/saves/decisions/saved-clus
 import { findSaves } from '../../features/saves/platform/saves.ts'
 import { snapshotCosts } from '../../phases/plan/estimate-cost.ts'
 import { awsClients } from '../../platform/aws/clients.ts'
-import type { Kit } from '../../runtime/define-action.ts'
+import type { ActionIo } from '../../runtime/define-action.ts'
 import { firstLineOf } from '../../runtime/errors.ts'
 import { type ListContext, listClusters } from './list-clusters.ts'
 import {
@@ -27,33 +27,33 @@ import {
 
 export async function runList(
   { 'aws-region': given, backups }: Pick<Settings, 'aws-region'> & { backups?: string | undefined },
-  kit: Kit<'clusters' | 'saved' | 'backups'>,
+  io: ActionIo<'clusters' | 'saved' | 'backups'>,
 ): Promise<void> {
-  const { log, clock, signal, env } = kit
+  const { log, clock, signal, env } = io
   const context = { aws: awsClients(regionOf(given, env), { clock, signal }), clock, log, signal }
   const folder = parseS3Url(backups ?? '')
-  const lists = folder ? await findBackupList(context, folder, kit) : await findClusterLists(context, kit)
+  const lists = folder ? await findBackupList(context, folder, io) : await findClusterLists(context, io)
   for (const line of lists.flatMap((list) => ['', ...listLines(list)]).slice(1)) log.info(line)
-  if (lists.length) await kit.summary(lists.map(listMarkdown).join('\n\n'))
+  if (lists.length) await io.summary(lists.map(listMarkdown).join('\n\n'))
 }
 
 async function findBackupList(
   context: ListContext,
   folder: S3Location,
-  kit: Kit<'backups'>,
+  io: ActionIo<'backups'>,
 ): Promise<List[]> {
   const backups = await listBackups(context, folder)
-  kit.output('backups', JSON.stringify(backupsOutput(backups)))
+  io.output('backups', JSON.stringify(backupsOutput(backups)))
   if (!backups.length) context.log.info(`${s3Url(folder)} has no backups`)
   return backupLists(backups, context.clock.now())
 }
 
-async function findClusterLists(context: ListContext, kit: Kit<'clusters' | 'saved'>): Promise<List[]> {
+async function findClusterLists(context: ListContext, io: ActionIo<'clusters' | 'saved'>): Promise<List[]> {
   const { aws, clock, log } = context
   const clusters = await listClusters(context)
   const saves = await listSaves(context)
-  kit.output('clusters', JSON.stringify(listOutput(clusters, aws.region)))
-  kit.output('saved', JSON.stringify(savedOutput(saves)))
+  io.output('clusters', JSON.stringify(listOutput(clusters, aws.region)))
+  io.output('saved', JSON.stringify(savedOutput(saves)))
   if (!clusters.length) log.info(`${aws.region} has no rke2-action clusters`)
   return listsOf(clusters, saves, clock.now())
 }

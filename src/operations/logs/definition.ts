@@ -22,7 +22,7 @@ export const nodeLogs = defineOperation({
     cause: 'Why applications don’t work, in one line, for a commit status. Empty if no cause was found.',
     archive: 'Path of a .tar.gz of all the files, for a bug report.',
   },
-  run: async (given, kit): Promise<unknown> => (await import('./logs.ts')).runNodeLogs(given, kit),
+  run: async (given, io): Promise<unknown> => (await import('./logs.ts')).runNodeLogs(given, io),
   command: {
     name: 'logs',
     position: 120,

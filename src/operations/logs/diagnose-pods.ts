@@ -5,7 +5,7 @@ import { findRecording } from '../../platform/github/job-records.ts'
 import { jobRedaction } from '../../platform/github/job-secrets.ts'
 import type { CollectedFiles } from '../../platform/nodes/collect-files.ts'
 import type { NodeDiagnosis } from '../../platform/nodes/diagnosis.ts'
-import type { Kit } from '../../runtime/define-action.ts'
+import type { ActionIo } from '../../runtime/define-action.ts'
 import { firstLineOf } from '../../runtime/errors.ts'
 import { plain } from '../../runtime/markdown-table.ts'
 import { pluralize } from '../../runtime/pluralize.ts'
@@ -35,7 +35,7 @@ export async function diagnosePods(
   context: Context<ClusterRef>,
   found: readonly NodeDiagnosis[],
   logsOf: readonly string[],
-  env: Kit['env'],
+  env: ActionIo['env'],
 ): Promise<PodDiagnosis> {
   const servers = found.flatMap(({ machine, fault }) => (machine.role === 'server' && !fault ? machine : []))
   const redact = jobRedaction(env)

@@ -23,7 +23,7 @@ import {
 } from '../../platform/nodes/diagnosis.ts'
 import type { NodeRunner } from '../../platform/nodes/node-runner.ts'
 import { redactSecrets } from '../../platform/nodes/redact-secrets.ts'
-import type { Kit } from '../../runtime/define-action.ts'
+import type { ActionIo } from '../../runtime/define-action.ts'
 import { firstLineOf, UserError } from '../../runtime/errors.ts'
 import { OUTCOME } from '../../runtime/events.ts'
 import { pluralize } from '../../runtime/pluralize.ts'
@@ -34,32 +34,32 @@ type LogsInputs = Pick<Settings, 'cluster-name' | 'aws-region'> & Partial<Pick<S
 
 export async function runNodeLogs(
   { 'cluster-name': cluster, 'aws-region': region, 'logs-of': logsOf = [] }: LogsInputs,
-  kit: Kit<'directory' | 'archive' | 'cause'>,
+  io: ActionIo<'directory' | 'archive' | 'cause'>,
 ): Promise<void> {
-  const context = openContext({ clusterName: cluster, awsRegion: region }, kit)
+  const context = openContext({ clusterName: cluster, awsRegion: region }, io)
   const { aws, runner } = context
-  const directory = join(kit.tempDirectory, 'rke2-diagnose')
-  const scoped = { ...kit, log: kit.log.scoped('logs') }
+  const directory = join(io.tempDirectory, 'rke2-diagnose')
+  const scoped = { ...io, log: io.log.scoped('logs') }
   let found = await diagnose(aws, runner, cluster, scoped)
   let pods: PodDiagnosis = { lines: [], markdown: '', files: [] }
   if (found.length) {
     // Whole logs take longer, so the short ones are written first, in case the job ends meanwhile.
     await writeDiagnoses(directory, cluster, found)
-    kit.output('directory', directory)
-    pods = await diagnosePods(context, found, logsOf, kit.env)
-    if (pods.cause) kit.output('cause', pods.cause)
+    io.output('directory', directory)
+    pods = await diagnosePods(context, found, logsOf, io.env)
+    if (pods.cause) io.output('cause', pods.cause)
     found = await addWholeLogs(runner, directory, found, scoped)
     await writeTexts(join(directory, CLUSTER_FOLDER), pods.files)
     await writeDiagnoses(directory, cluster, found, pods.lines)
   }
   for (const { machine, log, pods, fault } of found)
-    kit.log.info(`${machine.name}: ${fault ?? `${log.length + pods.length} characters of logs`}`, OUTCOME)
-  for (const line of [...diagnosisLines(cluster, found), ...pods.lines]) kit.log.info(line, OUTCOME)
-  await kit.summary(`${diagnosisTable(cluster, found)}\n${pods.markdown}`)
+    io.log.info(`${machine.name}: ${fault ?? `${log.length + pods.length} characters of logs`}`, OUTCOME)
+  for (const line of [...diagnosisLines(cluster, found), ...pods.lines]) io.log.info(line, OUTCOME)
+  await io.summary(`${diagnosisTable(cluster, found)}\n${pods.markdown}`)
   if (found.length)
     await packDiagnoses(directory, cluster, found).then(
-      (archive) => kit.output('archive', archive),
-      (error: unknown) => kit.log.warning(`the files could not be packed: ${firstLineOf(error)}`),
+      (archive) => io.output('archive', archive),
+      (error: unknown) => io.log.warning(`the files could not be packed: ${firstLineOf(error)}`),
     )
 }
 
@@ -67,15 +67,15 @@ async function diagnose(
   aws: AwsClients,
   runner: NodeRunner,
   cluster: string,
-  kit: Kit,
+  io: ActionIo,
 ): Promise<NodeDiagnosis[]> {
   const { servers, agents } = clusterNodes(await findMachines(aws, cluster))
   const machines = [...servers, ...agents]
   // In a job this follows a failure, which may have created nothing: a second error would hide the first.
-  if (!machines.length && kit.isWholeJob)
+  if (!machines.length && io.isWholeJob)
     throw new UserError(await describeMissingCluster(aws, cluster), { code: 'cluster-missing' })
-  if (!machines.length) kit.log.notice(await describeMissingCluster(aws, cluster))
-  kit.log.info(
+  if (!machines.length) io.log.notice(await describeMissingCluster(aws, cluster))
+  io.log.info(
     `${cluster} has ${pluralize(servers.length, 'server')} and ${pluralize(agents.length, 'agent')} in ${aws.region}`,
   )
   const running = machines.filter((machine) => machine.state === 'running')
@@ -83,7 +83,7 @@ async function diagnose(
   const answered = new Set(logs.filter(({ fault }) => !fault).map(({ node }) => node.instanceId))
   const silent = machines.filter(({ instanceId }) => !answered.has(instanceId))
   const found = diagnoses(machines, logs, await readConsoles(aws, silent))
-  return redactFields(found, ['log', 'pods', 'console', 'fault'], jobRedaction(kit.env))
+  return redactFields(found, ['log', 'pods', 'console', 'fault'], jobRedaction(io.env))
 }
 
 /** Not every machine has a console, and not every role may read it. */
@@ -104,7 +104,7 @@ export async function addWholeLogs(
   runner: NodeRunner,
   directory: string,
   found: readonly NodeDiagnosis[],
-  { clock, env, log, signal }: Pick<Kit, 'clock' | 'env' | 'log' | 'signal'>,
+  { clock, env, log, signal }: Pick<ActionIo, 'clock' | 'env' | 'log' | 'signal'>,
 ): Promise<NodeDiagnosis[]> {
   const chosen = chooseForWholeLogs(found)
   log.info(`copying the full logs of ${pluralize(chosen.length, 'machine')}`)

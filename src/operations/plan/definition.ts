@@ -18,7 +18,7 @@ export const plan = defineOperation({
     obstacles:
       'What would make a run fail, as a JSON list of sentences: missing permissions, quotas that would be exceeded.',
   },
-  run: async (given, kit): Promise<unknown> => (await import('./plan.ts')).runPlan(given, kit),
+  run: async (given, io): Promise<unknown> => (await import('./plan.ts')).runPlan(given, io),
   command: {
     name: 'plan',
     position: 130,

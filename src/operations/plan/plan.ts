@@ -11,7 +11,7 @@ import { findUnregistered } from '../../phases/nodes/await-agents.ts'
 import { findLostMembers } from '../../phases/nodes/lost-machines.ts'
 import { answersOf } from '../../platform/nodes/node-failure.ts'
 import { runningNodes } from '../../platform/nodes/upgrade-scripts.ts'
-import type { Kit } from '../../runtime/define-action.ts'
+import type { ActionIo } from '../../runtime/define-action.ts'
 import { firstLineOf, messageOf, UserError } from '../../runtime/errors.ts'
 import { OUTCOME } from '../../runtime/events.ts'
 import type { Parsed } from '../../runtime/inputs.ts'
@@ -30,30 +30,30 @@ import { createsUnboundedRoles } from './simulate-rights.ts'
 
 export async function runPlan(
   inputs: Parsed,
-  kit: Kit<'plan-path' | 'changes' | 'obstacles' | CostOutput>,
+  io: ActionIo<'plan-path' | 'changes' | 'obstacles' | CostOutput>,
 ): Promise<void> {
-  const log = kit.log.scoped('plan')
-  const { spec, requested } = readRequest(inputs.given, kit.log)
-  const opened = openContext(spec, { ...kit, log })
+  const log = io.log.scoped('plan')
+  const { spec, requested } = readRequest(inputs.given, io.log)
+  const opened = openContext(spec, { ...io, log })
   const { context } = await planOperation(upPlanner, opened, { options: {}, requested })
   const planned = await planCluster(context)
   const commands = await planSteps({ ...opened, log: silentLog }, context, requested)
   const { unapplied = [], expiresAt, formerExpiry } = context.changes ?? {}
   const movesEnd = expiresAt !== undefined && expiresAt !== formerExpiry && planned.exists
-  const path = join(kit.tempDirectory, `plan-${planned.cluster}.json`)
+  const path = join(io.tempDirectory, `plan-${planned.cluster}.json`)
   await writeTextFile(path, `${JSON.stringify({ ...planned, unapplied, movesEnd, commands }, null, 2)}\n`)
-  kit.output('plan-path', path)
-  kit.output('changes', String(planned.resources.filter(({ change }) => change === 'create').length))
-  kit.output('obstacles', JSON.stringify(obstaclesOf(planned)))
-  await kit.summary(planMarkdown(planned))
-  if (unapplied.length) await kit.summary(plain(describeUnapplied(spec.clusterName, unapplied)))
+  io.output('plan-path', path)
+  io.output('changes', String(planned.resources.filter(({ change }) => change === 'create').length))
+  io.output('obstacles', JSON.stringify(obstaclesOf(planned)))
+  await io.summary(planMarkdown(planned))
+  if (unapplied.length) await io.summary(plain(describeUnapplied(spec.clusterName, unapplied)))
   for (const { kind, name, change, detail } of planned.resources)
     log.info(`${change.padEnd(6)} ${kind} ${name}: ${detail}`, { type: 'plan' })
   for (const lines of commands.map(describePlanned)) {
     for (const line of lines) log.info(line, { type: 'plan' })
-    await kit.summary(lines.map((line) => plain(line)).join('\n'))
+    await io.summary(lines.map((line) => plain(line)).join('\n'))
   }
-  reportCost(planned.cost, { ...kit, log })
+  reportCost(planned.cost, { ...io, log })
   for (const obstacle of obstaclesOf(planned)) log.warning(obstacle)
   if (await createsUnboundedRoles(context))
     log.warning(

@@ -28,7 +28,7 @@ export const recover = defineOperation({
       'What was done (or planned, in a dry run), as a JSON list of sentences. Empty if all servers are healthy.',
     ...reportOutputs,
   },
-  run: async (given, kit): Promise<unknown> => (await import('./recover.ts')).runRecover(given, kit),
+  run: async (given, io): Promise<unknown> => (await import('./recover.ts')).runRecover(given, io),
   post: endJob,
   command: {
     name: 'recover',

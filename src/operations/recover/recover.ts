@@ -7,7 +7,7 @@ import { describeLoss, describeRecovery } from '../../decisions/recovery/recover
 import { passOnImages } from '../../features/container-images/phases/load-images.ts'
 import { clusterPhases } from '../../phases/cluster.ts'
 import { sourceFor } from '../../platform/machines/find-machines.ts'
-import type { Kit } from '../../runtime/define-action.ts'
+import type { ActionIo } from '../../runtime/define-action.ts'
 import { UserError } from '../../runtime/errors.ts'
 import type { Parsed } from '../../runtime/inputs.ts'
 import { plain } from '../../runtime/markdown-table.ts'
@@ -28,10 +28,10 @@ type RecoverInputs = Parsed<VerifyInputs> & {
 }
 
 /** Brings back a cluster without a quorum. Without a confirmation it only shows how. */
-export const runRecover = (inputs: RecoverInputs, kit: Kit): Promise<void> =>
-  withProgress(kit, (log) => recoverCluster(inputs, { ...kit, log }))
+export const runRecover = (inputs: RecoverInputs, io: ActionIo): Promise<void> =>
+  withProgress(io, (log) => recoverCluster(inputs, { ...io, log }))
 
-async function recoverCluster(inputs: RecoverInputs, kit: Kit): Promise<void> {
+async function recoverCluster(inputs: RecoverInputs, io: ActionIo): Promise<void> {
   const { confirm, confirmedSteps, 'dry-run': dryRun } = inputs
   const recover: Operation<RecoverInputs, Plan & { recovery: RecoveryPlan }> = {
     name: 'recover',
@@ -43,7 +43,7 @@ async function recoverCluster(inputs: RecoverInputs, kit: Kit): Promise<void> {
     async plan(context) {
       const plan = await runPhase('recover', context, planRecovery)
       const { notes, steps } = plan
-      await kit.summary(
+      await io.summary(
         [
           `### Recovery of ${context.spec.clusterName}`,
           '',
@@ -70,7 +70,7 @@ async function recoverCluster(inputs: RecoverInputs, kit: Kit): Promise<void> {
       verify: inputs,
     }),
   }
-  const { steps } = await operate(recover, { ...inputs, 'dry-run': dryRun || !confirm }, kit)
+  const { steps } = await operate(recover, { ...inputs, 'dry-run': dryRun || !confirm }, io)
   if (!dryRun && !confirm && steps.length)
     throw new UserError('nothing was changed: a recovery requires confirmation', {
       code: 'confirmation-required',

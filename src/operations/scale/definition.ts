@@ -49,7 +49,7 @@ export const scale = defineOperation({
     steps:
       'What was done (or planned, in a dry run), as a JSON list of sentences. Empty if the size is already right.',
   },
-  run: async (given, kit): Promise<unknown> => runInFrame((await import('./scale.ts')).scale, given, kit),
+  run: async (given, io): Promise<unknown> => runInFrame((await import('./scale.ts')).scale, given, io),
   post: endJob,
   command: {
     name: 'scale',

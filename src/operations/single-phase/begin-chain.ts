@@ -34,8 +34,8 @@ export const beginChain: Operation<ProvisionInputs, UpPlan, CostOutput> = {
     )
     return upPlanner.plan(inputs.teardown ? context : withoutTeardown(context), inputs, requested)
   },
-  work(plan, inputs, kit) {
-    const startedAt = kit.clock.now()
+  work(plan, inputs, io) {
+    const startedAt = io.clock.now()
     const mayDelete = plan.mayDelete && inputs.teardown !== undefined
     // Chains that were written for release ebf14cc4 or earlier have no input `teardown`, and may give settings to their later steps.
     const provision = (context: Context) =>
@@ -48,7 +48,7 @@ export const beginChain: Operation<ProvisionInputs, UpPlan, CostOutput> = {
           : [undoInterruptedSave, provision, storeRegistries]),
         publishPorts,
       ],
-      duringPhases: (context) => estimateAndReportCost(context, kit),
+      duringPhases: (context) => estimateAndReportCost(context, io),
       async onSuccess(context) {
         const { changes, spec } = context
         const isLeftOnFailure = changes?.progress === 'new' && (!mayDelete || spec.teardown === 'never')
@@ -59,7 +59,7 @@ export const beginChain: Operation<ProvisionInputs, UpPlan, CostOutput> = {
           isRestored: Boolean(plan.restore),
           isLeftOnFailure,
         }
-        passOnSettings(context, kit.env, { step: 'provision-nodes', given: inputs.given, start })
+        passOnSettings(context, io.env, { step: 'provision-nodes', given: inputs.given, start })
       },
       onFailure: holdOnFailure,
       explainsFailure: true,

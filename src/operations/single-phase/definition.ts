@@ -11,7 +11,7 @@ import {
 import { inputsOf } from '../../entry/inputs-of.ts'
 import { clusterOutputs, costOutput, failureOutput, nameOutput } from '../../entry/outputs.ts'
 import { cloudInput } from '../../features/local/decisions/local-settings.ts'
-import type { Kit } from '../../runtime/define-action.ts'
+import type { ActionIo } from '../../runtime/define-action.ts'
 import { NOT_GIVEN } from '../../runtime/inputs.ts'
 import type { PhaseName } from './single-phase.ts'
 
@@ -29,11 +29,11 @@ const phaseAction = <Name extends PhaseName>(metadata: {
     ...metadata,
     inputs: inputsOf(inputsFor<'on-cluster' | Name>('on-cluster', metadata.id)),
     outputs: { ...clusterOutputs, ...metadata.outputs, ...failureOutput },
-    run: async (given, kit): Promise<unknown> =>
+    run: async (given, io): Promise<unknown> =>
       runInFrame(
-        (await import('./single-phase.ts')).singlePhase(metadata.id, given.given, kit.env),
+        (await import('./single-phase.ts')).singlePhase(metadata.id, given.given, io.env),
         given,
-        kit as Kit<string>,
+        io as ActionIo<string>,
       ),
     post: endJob,
   })
@@ -47,8 +47,8 @@ export const inviteMachines = defineOperation({
   icon: 'user-plus',
   inputs: inputsOf(inputsFor('on-cluster', 'invite-machines')),
   outputs: { ...clusterOutputs, ...failureOutput },
-  run: async (given, kit): Promise<unknown> =>
-    runInFrame((await import('../../features/own-machines/invite.ts')).invite, given, kit),
+  run: async (given, io): Promise<unknown> =>
+    runInFrame((await import('../../features/own-machines/invite.ts')).invite, given, io),
   post: endJob,
   command: {
     name: 'invite',
@@ -79,9 +79,9 @@ export const provisionNodes = defineOperation({
   }),
   withoutName: 'create',
   outputs: { ...nameOutput, ...clusterOutputs, ...costOutput, ...failureOutput },
-  async run(inputs, kit): Promise<unknown> {
+  async run(inputs, io): Promise<unknown> {
     const given = { ...inputs.given, ...(inputs.teardown === 'config' && { teardown: NOT_GIVEN }) }
-    return runInFrame((await import('./begin-chain.ts')).beginChain, { ...inputs, given }, kit)
+    return runInFrame((await import('./begin-chain.ts')).beginChain, { ...inputs, given }, io)
   },
   post: endJob,
 })

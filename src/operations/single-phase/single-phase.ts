@@ -25,7 +25,7 @@ import { finishRemovals } from '../../phases/remove-nodes.ts'
 import { currentCloud } from '../../platform/aws/cloud.ts'
 import type { Chain } from '../../platform/github/job-files.ts'
 import type { Env } from '../../platform/github/job-store.ts'
-import type { Kit } from '../../runtime/define-action.ts'
+import type { ActionIo } from '../../runtime/define-action.ts'
 import type { Given, Parsed } from '../../runtime/inputs.ts'
 import { step } from '../../runtime/next-step.ts'
 import { hasOwnKubeconfig, openApiAccess } from '../frame/api-access.ts'
@@ -74,13 +74,13 @@ export const singlePhase = (
     const isStart = chain?.stage === 'provisioned' && !chain.isContinued
     return { steps: [], unused, start: isStart ? chain : undefined }
   },
-  work({ start, unused }, _, kit) {
+  work({ start, unused }, _, io) {
     const phases: Phases = [(context) => adaptResources(context, unused), ...PHASES_OF[name]]
-    const connect = (context: Context) => connectOnRequest(context, kit, { given, isStart: Boolean(start) })
+    const connect = (context: Context) => connectOnRequest(context, io, { given, isStart: Boolean(start) })
     const options = { withImages, isNew: Boolean(start?.isNew), waits: true, connect }
-    const work: Work = name === 'install-cilium' ? finishStart(phases, options, kit) : { phases }
+    const work: Work = name === 'install-cilium' ? finishStart(phases, options, io) : { phases }
     // Only the post step that runs first still has the lease, so it is the one to say what a failure has left.
-    const noteAge = async () => start && kit.note({ existedBefore: !start.isLeftOnFailure })
+    const noteAge = async () => start && io.note({ existedBefore: !start.isLeftOnFailure })
     const passOn = async (context: Context) => passOnSettings(context, env, { step: name, given })
     return { ...work, phases: [noteAge, ...work.phases, passOn], onFailure: holdOnFailure }
   },
@@ -109,18 +109,18 @@ async function adaptResources(context: Context, replaced: readonly string[]): Pr
 /** On AWS only with `api-access`: a job's later steps may rely on a KUBECONFIG of their own. */
 async function connectOnRequest(
   context: Context,
-  kit: Kit<'kubeconfig-path'>,
+  io: ActionIo<'kubeconfig-path'>,
   { given, isStart }: { given: Given; isStart: boolean },
 ): Promise<void> {
-  if (isStart && currentCloud().endsWithJob) return await openApiAccess(context, kit)
+  if (isStart && currentCloud().endsWithJob) return await openApiAccess(context, io)
   if (!('api-access' in (context.changes?.chosen ?? {}))) return
   // Chains of release ebf14cc4 give all steps one config, and this step left KUBECONFIG alone.
-  const keeps = hasOwnKubeconfig(kit) && 'api-access' in readRequest(given).requested.chosen
+  const keeps = hasOwnKubeconfig(io) && 'api-access' in readRequest(given).requested.chosen
   const warn = () =>
-    kit.log.warning(
+    io.log.warning(
       `api-access: the job has its own KUBECONFIG, which this step keeps. To use ${context.spec.clusterName}, add the action ${step('kubeconfig')}`,
     )
-  await openApiAccess(context, keeps ? { ...kit, exportVariable: warn } : kit)
+  await openApiAccess(context, keeps ? { ...io, exportVariable: warn } : io)
 }
 
 /** Stores the settings for the next step, which may not have the same inputs. Not without a server: a mistyped name must leave nothing. */

@@ -29,7 +29,7 @@ export const sweep = defineOperation({
     report:
       'Every cluster that was found, as a JSON list: name, decision (keep, mark, remove), why, removed, expiresAt, run, repository, resources, usd (its cost so far) and found (its resources by kind). fate and stood are aliases of decision and found.',
   },
-  run: async (given, kit): Promise<unknown> => (await import('./sweep.ts')).runSweep(given, kit),
+  run: async (given, io): Promise<unknown> => (await import('./sweep.ts')).runSweep(given, io),
   command: {
     name: 'sweep',
     position: 160,

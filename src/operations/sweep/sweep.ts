@@ -8,7 +8,7 @@ import type { SweptImage } from '../../features/machine-images/sweep-images.ts'
 import { formatCounts } from '../../phases/leftovers/find-resources.ts'
 import { paceCalls } from '../../platform/aws/pace-calls.ts'
 import { runUrl } from '../../platform/github/run-url.ts'
-import type { Kit } from '../../runtime/define-action.ts'
+import type { ActionIo } from '../../runtime/define-action.ts'
 import { plain, table } from '../../runtime/markdown-table.ts'
 import type { SweptCluster } from './sweep-cluster.ts'
 import { type Sweep, sweep as sweepClusters } from './sweep-clusters.ts'
@@ -20,10 +20,10 @@ type SweepInputs = Pick<Settings, 'aws-region' | 'timeout'> & {
 
 export async function runSweep(
   { 'aws-region': region, timeout, 'dry-run': dryRun, 'delete-saved': unwanted }: SweepInputs,
-  kit: Kit<'swept' | 'kept' | 'images' | 'report' | 'doubtful'>,
+  io: ActionIo<'swept' | 'kept' | 'images' | 'report' | 'doubtful'>,
 ): Promise<void> {
-  const { log, output } = kit
-  const account = openAccount(region, kit)
+  const { log, output } = io
+  const account = openAccount(region, io)
   paceCalls(account.aws, account.clock)
   const swept = await sweepClusters({
     ...account,
@@ -40,7 +40,7 @@ export async function runSweep(
   output('report', JSON.stringify(clusters.map(toReport)))
   output('images', JSON.stringify(images.map(imageToReport)))
   output('doubtful', JSON.stringify(swept.doubtful))
-  await kit.summary(sweepMarkdown(swept, dryRun))
+  await io.summary(sweepMarkdown(swept, dryRun))
   if (failures.length) throw new AggregateError(failures)
 }
 

@@ -15,7 +15,7 @@ import {
   useProgram,
 } from '../../entry/cli/run-with-end.ts'
 import { sourceFor } from '../../platform/machines/find-machines.ts'
-import type { InputsOf, KitOf } from '../../runtime/define-action.ts'
+import type { InputsOf, IoOf } from '../../runtime/define-action.ts'
 import { firstLineOf } from '../../runtime/errors.ts'
 import { parseInputs } from '../../runtime/inputs.ts'
 import { finishVerification } from '../../verify/finish-verification.ts'
@@ -58,7 +58,7 @@ const useThenVerify =
   async (run) => {
     const used = await useProgram(run)
     if (inputs['wait-for'] === 'verified' || run.signal.aborted) return used
-    const verify = { ...action, run: (_: unknown, kit: KitOf<typeof cluster>) => finishVerification(kit) }
+    const verify = { ...action, run: (_: unknown, io: IoOf<typeof cluster>) => finishVerification(io) }
     const ending = await runPrinted(verify, inputs, run)
     if (!ending.failed) return used
     const exitCode = used.exitCode || exitCodeOf(ending, run.session, run.signal)

@@ -23,7 +23,7 @@ export const cluster = defineOperation({
     ...reportOutputs,
     verdict: 'pass or fail; pending with wait-for: nodes.',
   },
-  run: async (given, kit): Promise<unknown> => runInFrame((await import('./up.ts')).up, given, kit),
+  run: async (given, io): Promise<unknown> => runInFrame((await import('./up.ts')).up, given, io),
   post: endJob,
   command: {
     name: 'up',

@@ -7,7 +7,7 @@ import { checkCilium } from '../../phases/cilium/check-cilium.ts'
 import { afterJoins } from '../../phases/cluster.ts'
 import { currentCloud } from '../../platform/aws/cloud.ts'
 import { runTogether } from '../../platform/nodes/run-together.ts'
-import type { Kit } from '../../runtime/define-action.ts'
+import type { ActionIo } from '../../runtime/define-action.ts'
 import type { Work } from '../frame/operation.ts'
 import { awaitSystemPods } from './await-system.ts'
 import type { UpPlan } from './plan-up.ts'
@@ -25,7 +25,11 @@ interface Start extends Pick<UpPlan, 'withImages'> {
  * What `up` and install-cilium do after their own phases, so that the user's next step can install an application. Each phase sees from
  * the cluster's settings and state whether it has work.
  */
-export function finishStart(before: Phases, { withImages, isNew, waits, connect }: Start, kit: Kit): Work {
+export function finishStart(
+  before: Phases,
+  { withImages, isNew, waits, connect }: Start,
+  io: ActionIo,
+): Work {
   const { isOnThisMachine, endsWithJob } = currentCloud()
   let missing: string[] | undefined
   async function prepareWorkloads(context: Context): Promise<void> {
@@ -40,6 +44,6 @@ export function finishStart(before: Phases, { withImages, isNew, waits, connect 
   return {
     phases: [...withImages([...before, afterJoins]), proveBackups, prepareWorkloads, connect],
     startsRecording: true,
-    ...(endsWithJob && !kit.isWholeJob && { onSuccess: (context) => reportReady(context, missing) }),
+    ...(endsWithJob && !io.isWholeJob && { onSuccess: (context) => reportReady(context, missing) }),
   }
 }

@@ -35,18 +35,18 @@ export const up: Operation<Parsed<Verification>, UpPlan, CostOutput | 'kubeconfi
   ...upPlanner,
   cachesProbes: true,
   repairsRoles: true,
-  isShort: (inputs, kit) => !outlivesCredentials(verifyOptions(inputs, kit)),
-  work(plan, inputs, kit) {
+  isShort: (inputs, io) => !outlivesCredentials(verifyOptions(inputs, io)),
+  work(plan, inputs, io) {
     const noteSettings = async ({ changes, spec }: Context) =>
-      kit.isWholeJob ||
-      updateJobCluster(kit.env, spec.clusterName, {
+      io.isWholeJob ||
+      updateJobCluster(io.env, spec.clusterName, {
         seen: Object.entries(changes?.chosen ?? {}).map(hashSetting),
       })
-    const connect = (context: Context) => openApiAccess(context, kit)
+    const connect = (context: Context) => openApiAccess(context, io)
     const start = { ...plan, waits: inputs['wait-for'] !== 'nodes', connect }
     return {
-      ...finishStart([noteSettings, announceNodes, ...startPhases(plan), publishPorts], start, kit),
-      duringPhases: (context) => estimateAndReportCost(context, kit),
+      ...finishStart([noteSettings, announceNodes, ...startPhases(plan), publishPorts], start, io),
+      duringPhases: (context) => estimateAndReportCost(context, io),
       verify: { ...inputs, restored: plan.restore !== undefined },
       onFailure: holdOnFailure,
       explainsFailure: true,

@@ -54,7 +54,7 @@ export const upgrade = defineOperation({
     steps: 'What was done (or planned, in a dry run), as a JSON list of sentences.',
     'exit-code': 'Exit code of run.',
   },
-  run: async (given, kit): Promise<unknown> => runInFrame((await import('./upgrade.ts')).upgrade, given, kit),
+  run: async (given, io): Promise<unknown> => runInFrame((await import('./upgrade.ts')).upgrade, given, io),
   post: endJob,
   command: {
     name: 'upgrade',

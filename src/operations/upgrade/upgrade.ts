@@ -19,7 +19,7 @@ import { readPlacement } from '../../phases/nodes/read-placement.ts'
 import { ensureLivingServers } from '../../phases/nodes/redirect-nodes.ts'
 import { ensureKubeconfig } from '../../phases/nodes/store-kubeconfig.ts'
 import { tryEnsurePolicies } from '../../phases/provision/ensure-policies.ts'
-import type { Kit } from '../../runtime/define-action.ts'
+import type { ActionIo } from '../../runtime/define-action.ts'
 import type { Parsed } from '../../runtime/inputs.ts'
 import type { ChangeLimitInputs } from '../../verify/change-limits.ts'
 import { loadChecks } from '../../verify/checks/all-checks.ts'
@@ -76,11 +76,11 @@ export const upgrade: Operation<
 > = {
   ...upgradePlanner,
   reportsSteps: true,
-  work({ upgrade: plan, writer }, inputs, kit) {
-    const env = { ...kit.env }
+  work({ upgrade: plan, writer }, inputs, io) {
+    const env = { ...io.env }
     const exportVariable = (name: string, value: string) => {
       env[name] = value
-      kit.exportVariable(name, value)
+      io.exportVariable(name, value)
     }
     // RKE2 may have renewed its certificates since the kubeconfig was stored.
     const renewKubeconfig = (context: Context) => ensureKubeconfig(context, writer)
@@ -91,18 +91,18 @@ export const upgrade: Operation<
       (context) => uncordonNodes(context, writer),
       returnToBalancer,
       renewKubeconfig,
-      (context) => openApiAccess(context, { ...kit, exportVariable }),
+      (context) => openApiAccess(context, { ...io, exportVariable }),
     ]
     const aroundChange = (work: () => Promise<void>) =>
       (inputs.run === undefined
         ? work()
-        : runBeside(work, inputs.run, { ...kit, env, signal: kit.deferred.given })
-      ).then(() => kit.output('rke2-version', plan.version))
+        : runBeside(work, inputs.run, { ...io, env, signal: io.deferred.given })
+      ).then(() => io.output('rke2-version', plan.version))
     if (!plan.steps.length) return { phases: [...first, settle], aroundChange, verify: inputs }
     return {
       phases: [
         ...first,
-        { name: 'verify-before', run: (context) => assertHealthy(context, inputs, kit) },
+        { name: 'verify-before', run: (context) => assertHealthy(context, inputs, io) },
         (context) => ensureLivingServers(context),
         { name: 'prepare-upgrade', run: (context) => prepareUpgrade(context, plan) },
         storeSettings,
@@ -116,7 +116,7 @@ export const upgrade: Operation<
         restartsServer: plan.steps.some((step) => 'server' in step),
         versions: { running: plan.running, to: plan.version, restarts: plan.steps.flatMap(nodesOf).length },
         phases: [
-          { name: 'upgrade', run: (context) => upgradeNodes(context, plan, kit.deferred) },
+          { name: 'upgrade', run: (context) => upgradeNodes(context, plan, io.deferred) },
           settle,
           renewKubeconfig,
         ],
@@ -140,16 +140,20 @@ const describeConfig = ({ config }: Upgrade): string[] =>
   })
 
 /** @throws UserError with the findings, unless every check passes, or new settings or a restart may repair what fails */
-async function assertHealthy(context: Context, inputs: UpgradeInputs, kit: Kit<ReportOutput>): Promise<void> {
+async function assertHealthy(
+  context: Context,
+  inputs: UpgradeInputs,
+  io: ActionIo<ReportOutput>,
+): Promise<void> {
   // Drills, also those of the profile full, only follow the upgrade.
   const profile = inputs.profile === 'full' ? 'standard' : inputs.profile
-  const options = verifyOptions({ ...inputs, drills: [], profile }, kit)
+  const options = verifyOptions({ ...inputs, drills: [], profile }, io)
   const report = await verifyCluster(context, options, context.spec)
   if (report.verdict === 'pass') return
   const isRepair = inputs.restart || Boolean(context.changes?.pending.length)
   const checks = await loadChecks()
   if (!isRepair || !isRepairable(report, checks))
-    return publishReport(report, kit, inputs, (failed) => stoppedBefore(failed, checks))
+    return publishReport(report, io, inputs, (failed) => stoppedBefore(failed, checks))
   for (const { name, detail } of report.findings.filter(({ status }) => status === 'fail'))
     context.log.warning(
       `${name}: ${detail}. The upgrade goes on, because it may repair this. The check must pass afterwards`,

@@ -26,7 +26,7 @@ export const verifyHa = defineOperation({
     timeout: inputs.timeout.describe('How long to wait for another run, with on-busy: wait.'),
   }),
   outputs: { ...reportOutputs, ...failureOutput },
-  run: async (given, kit): Promise<unknown> => (await import('./verify.ts')).runVerifyHa(given, kit),
+  run: async (given, io): Promise<unknown> => (await import('./verify.ts')).runVerifyHa(given, io),
   command: {
     name: 'verify',
     position: 30,

@@ -1,7 +1,7 @@
 import type { Context } from '../../context/context.ts'
 import { jobFiles } from '../../platform/github/job-files.ts'
 import { anySignal } from '../../runtime/any-signal.ts'
-import type { Kit } from '../../runtime/define-action.ts'
+import type { ActionIo } from '../../runtime/define-action.ts'
 import { UserError } from '../../runtime/errors.ts'
 
 /**
@@ -10,7 +10,7 @@ import { UserError } from '../../runtime/errors.ts'
  */
 export async function untilJobDeadline<Result>(
   context: Context,
-  env: Kit['env'],
+  env: ActionIo['env'],
   verify: (limited: Context) => Promise<Result>,
 ): Promise<Result> {
   const { deadline } = jobFiles.call.tryRead(env) ?? {}

@@ -16,7 +16,7 @@ import { withExpiryExtended } from '../../phases/lifetime/ensure-expiry.ts'
 import { holdOnFailure } from '../../phases/lifetime/hold.ts'
 import { updateJobCluster } from '../../platform/github/job-records.ts'
 import { sourceOf } from '../../platform/machines/find-machines.ts'
-import type { Kit } from '../../runtime/define-action.ts'
+import type { ActionIo } from '../../runtime/define-action.ts'
 import { UserError } from '../../runtime/errors.ts'
 import type { Parsed } from '../../runtime/inputs.ts'
 import { step } from '../../runtime/next-step.ts'
@@ -42,29 +42,29 @@ type VerifyActionInputs = Parsed<VerifyInputs> & {
   'instance-tags': readonly string[]
 }
 
-export async function runVerifyHa(parsed: VerifyActionInputs, kit: Kit<ReportOutput>): Promise<void> {
-  const log = kit.log.scoped('verify-ha')
+export async function runVerifyHa(parsed: VerifyActionInputs, io: ActionIo<ReportOutput>): Promise<void> {
+  const log = io.log.scoped('verify-ha')
   const { spec, requested } = readRequest(parsed.given)
   const inputs = { ...parsed, expectsEncryption: requested.chosen['wireguard'] === true }
-  const context = openContext(spec, { ...kit, log })
-  const options = verifyOptions(inputs, kit)
-  await awaitEarlierVerifications(context.spec.clusterName, { ...kit, log })
+  const context = openContext(spec, { ...io, log })
+  const options = verifyOptions(inputs, io)
+  await awaitEarlierVerifications(context.spec.clusterName, { ...io, log })
   const isSelection = inputs['instance-ids'].length > 0 || inputs['instance-tags'].length > 0
   if (!isSelection)
     await assertClusterExists(context).catch(async (error: unknown) => {
-      if (kit.isWholeJob) throw error
+      if (io.isWholeJob) throw error
       // The next steps of a job read verdict and report without a cluster too. One check is enough for that, and `error` has the reason.
       await verifyCluster(context, { ...options, checks: ['api'], drills: [], settleTime: 0 })
-        .then((report) => publishReport(report, { ...kit, log }, inputs))
+        .then((report) => publishReport(report, { ...io, log }, inputs))
         .catch(() => undefined)
       throw error
     })
   const verify = async () => {
-    if (!isSelection) return verifyOwn(context, requested, inputs, { ...kit, log })
+    if (!isSelection) return verifyOwn(context, requested, inputs, { ...io, log })
     await assertTimeLeft(context, options)
-    await publishReport(await verifySelection(context, options, inputs), { ...kit, log }, inputs)
+    await publishReport(await verifySelection(context, options, inputs), { ...io, log }, inputs)
   }
-  await (outlivesCredentials(options) ? withRenewedCredentials(context, kit.env, verify) : verify())
+  await (outlivesCredentials(options) ? withRenewedCredentials(context, io.env, verify) : verify())
 }
 
 /** After this job's start of the cluster it verifies as `up` would: with start-up times, and the comparison with a restored backup. */
@@ -72,30 +72,30 @@ async function verifyOwn(
   opened: Context,
   given: Requested,
   inputs: VerifyActionInputs,
-  kit: Kit<ReportOutput>,
+  io: ActionIo<ReportOutput>,
 ): Promise<void> {
-  const { env } = kit
-  if (!kit.isWholeJob) noteUserSettings(opened.spec.clusterName, inputs.given, env)
-  const requested = kit.isWholeJob ? given : await settingsOfStep(opened, given, { step: 'verify-ha', env })
+  const { env } = io
+  if (!io.isWholeJob) noteUserSettings(opened.spec.clusterName, inputs.given, env)
+  const requested = io.isWholeJob ? given : await settingsOfStep(opened, given, { step: 'verify-ha', env })
   const context = await withStoredSettings(opened, requested)
   const { chain } = findJobCluster(context, env)
   // A role that only verifies can't read the settings, and may neither hold the cluster nor move its expiry.
   const { hasStoredSettings, spec } = context
   const start = hasStoredSettings && chain?.stage === 'started' && !chain.isContinued && chain
   const holds = start || (hasStoredSettings && spec.holdOnFailure !== undefined)
-  const ending = [...endVerification(context, inputs, kit), ...(holds ? holdOnFailure(context) : [])]
+  const ending = [...endVerification(context, inputs, io), ...(holds ? holdOnFailure(context) : [])]
   const limited = (verify: (own: Context) => Promise<void>) => () => untilJobDeadline(context, env, verify)
   if (start) {
     updateJobCluster(env, spec.clusterName, { chain: undefined })
     const verification = { ...inputs, 'wait-for': 'verified', restored: start.isRestored } as const
     return withExpiryExtended(context, () =>
-      runSteps([limited((own) => verifyRun(own, verification, kit, start)), ...ending]),
+      runSteps([limited((own) => verifyRun(own, verification, io, start)), ...ending]),
     )
   }
-  const options = verifyOptions(inputs, kit)
+  const options = verifyOptions(inputs, io)
   await assertTimeLeft(context, options)
   await runSteps([
-    limited(async (own) => publishReport(await verifyCluster(own, options), kit, inputs)),
+    limited(async (own) => publishReport(await verifyCluster(own, options), io, inputs)),
     ...ending,
   ])
 }

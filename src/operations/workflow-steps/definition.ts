@@ -32,7 +32,7 @@ export const checkInputs = defineOperation({
       'When the job’s verification and command must end, so that time is left for a diagnosis. In UTC.',
     ...failureOutput,
   },
-  run: async (given, kit): Promise<unknown> => (await import('./prepare-job.ts')).prepareJob(given, kit),
+  run: async (given, io): Promise<unknown> => (await import('./prepare-job.ts')).prepareJob(given, io),
 })
 
 export const runCommand = defineOperation({
@@ -49,5 +49,5 @@ export const runCommand = defineOperation({
       .describe('When the command is stopped, such as 2027-01-02T12:00:00Z.'),
   }),
   outputs: { 'timed-out': 'true if the command was stopped at the deadline.' },
-  run: async (given, kit): Promise<unknown> => (await import('./run-command.ts')).runUntil(given, kit),
+  run: async (given, io): Promise<unknown> => (await import('./run-command.ts')).runUntil(given, io),
 })

@@ -6,7 +6,7 @@ import { writeYaml } from '../../decisions/values/write-yaml.ts'
 import { findImageSources } from '../../features/container-images/platform/image-sources.ts'
 import { configForRunner } from '../../features/local/decisions/config-for-runner.ts'
 import { jobFiles } from '../../platform/github/job-files.ts'
-import type { Kit } from '../../runtime/define-action.ts'
+import type { ActionIo } from '../../runtime/define-action.ts'
 import { withPath } from '../../runtime/write-fault.ts'
 import { readCallConfig } from './call-faults.ts'
 import type { CallInputs } from './call-inputs.ts'
@@ -19,11 +19,11 @@ const COMMAND_ENDS_MS = 55 * 60_000
 /** Sets what the later steps of a reusable workflow need, once its inputs are valid. */
 export async function prepareJob(
   call: CallInputs,
-  kit: Kit<'config' | 'logs-of' | 'deadline'>,
+  io: ActionIo<'config' | 'logs-of' | 'deadline'>,
 ): Promise<void> {
   const { cloud, speed, config, teardown = 'on-failure' } = call
-  const { clock, env, log, output, signal, tempDirectory } = kit
-  prepareSecrets(call, kit)
+  const { clock, env, log, output, signal, tempDirectory } = io
+  prepareSecrets(call, io)
   const { written, settings } = readCallConfig(config)
   // No step of these workflows builds an image before install-cilium.
   for (const source of await findImageSources(settings.images ?? [], { log, signal })) source.close()
@@ -45,7 +45,7 @@ export async function prepareJob(
   output('config', path)
 }
 
-function prepareSecrets({ cloud, run, 'run-env': variables }: CallInputs, { env, log }: Kit): void {
+function prepareSecrets({ cloud, run, 'run-env': variables }: CallInputs, { env, log }: ActionIo): void {
   jobFiles.secrets.write(env, { values: secretsOf(variables) })
   if (!run) return
   for (const warning of variableWarnings(variables, { env, usesAws: cloud !== 'local' })) log.warning(warning)

@@ -7,7 +7,7 @@ import { delimiter, join } from 'node:path'
 import { jobFiles } from '../../platform/github/job-files.ts'
 import { IN_WORKFLOW_COMMAND } from '../../platform/github/job-records.ts'
 import { anySignal } from '../../runtime/any-signal.ts'
-import type { Kit } from '../../runtime/define-action.ts'
+import type { ActionIo } from '../../runtime/define-action.ts'
 import { UserError } from '../../runtime/errors.ts'
 import { writeTextFile } from '../../runtime/write-fault.ts'
 import type { SecretVariable } from './secret-variables.ts'
@@ -25,18 +25,18 @@ interface RunCommandInputs {
 const OF_ACTIONS = /^(INPUT_|ACTIONS_(RUNTIME|CACHE|RESULTS)_)/
 
 /** Runs the user's command. At the deadline, or after a cancellation, it stops all of its processes. @throws UserError unless it succeeds */
-export async function runUntil(inputs: RunCommandInputs, kit: Kit<'timed-out'>): Promise<void> {
+export async function runUntil(inputs: RunCommandInputs, io: ActionIo<'timed-out'>): Promise<void> {
   const { run, 'run-env': variables } = inputs
   // GitHub masks only whole lines of a secret, with the names.
-  for (const mask of masksOf(variables)) kit.log.secret(mask)
+  for (const mask of masksOf(variables)) io.log.secret(mask)
   // With `bash -c`, a `pkill -f` in the command would match the shell itself.
-  const script = join(kit.tempDirectory, `${randomUUID()}.sh`)
+  const script = join(io.tempDirectory, `${randomUUID()}.sh`)
   await writeTextFile(script, run)
   try {
-    await runScript(script, inputs, kit)
+    await runScript(script, inputs, io)
   } finally {
     // The command may have emptied the job's directory, and the diagnosis comes next.
-    jobFiles.secrets.tryWrite(kit.env, { values: secretsOf(variables) })
+    jobFiles.secrets.tryWrite(io.env, { values: secretsOf(variables) })
     await rm(script, { force: true })
   }
 }
@@ -44,7 +44,7 @@ export async function runUntil(inputs: RunCommandInputs, kit: Kit<'timed-out'>):
 async function runScript(
   script: string,
   inputs: RunCommandInputs,
-  { clock, env, output, signal }: Kit<'timed-out'>,
+  { clock, env, output, signal }: ActionIo<'timed-out'>,
 ): Promise<void> {
   const child = spawn(findBash(env), ['-e', '-o', 'pipefail', script], {
     env: Object.fromEntries([
@@ -76,7 +76,7 @@ async function runScript(
 }
 
 /** On the job's PATH. Node.js would search that of the command, which `run-env` may replace. */
-const findBash = ({ PATH = '' }: Kit['env']): string =>
+const findBash = ({ PATH = '' }: ActionIo['env']): string =>
   PATH.split(delimiter)
     .map((directory) => join(directory, 'bash'))
     .find((file) => existsSync(file)) ?? 'bash'

@@ -1,6 +1,6 @@
 import { isShortSecret } from '../../decisions/values/redact-values.ts'
 import { compact } from '../../runtime/compact.ts'
-import type { Kit } from '../../runtime/define-action.ts'
+import type { ActionIo } from '../../runtime/define-action.ts'
 import type { SecretVariable } from './secret-variables.ts'
 import { maskOf } from './variable-masks.ts'
 
@@ -15,7 +15,7 @@ const OF_RUNNER = /^(GITHUB|RUNNER|ACTIONS)_/
  */
 export function variableWarnings(
   variables: readonly SecretVariable[],
-  { env, usesAws }: { env: Kit['env']; usesAws: boolean },
+  { env, usesAws }: { env: ActionIo['env']; usesAws: boolean },
 ): string[] {
   const isSet = (name: string) => env[name] !== undefined || variables.some((one) => one.name === name)
   const isOfJob = (name: string) =>

@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto'
-import type { Kit } from '../../runtime/define-action.ts'
+import type { ActionIo } from '../../runtime/define-action.ts'
 import { parseJson } from '../../runtime/parse-json.ts'
 import {
   type ClusterUse,
@@ -57,8 +57,8 @@ export function findRecording(env: Env, cluster: string): Recording | undefined 
 }
 
 /** Undefined if no step of the job explains a failure on this cluster. */
-export function recordingOf(cluster: string, kit: Kit): Recording | undefined {
-  const [own, shared] = [states.recording.get(kit), findRecording(kit.env, cluster)]
+export function recordingOf(cluster: string, io: ActionIo): Recording | undefined {
+  const [own, shared] = [states.recording.get(io), findRecording(io.env, cluster)]
   // Later steps add to a shared recording. A command has one of its own.
   return own && own.id !== shared?.id ? own : shared
 }

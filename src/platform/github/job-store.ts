@@ -2,12 +2,12 @@ import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from '
 import { join } from 'node:path'
 import * as z from 'zod'
 import { attempt } from '../../runtime/attempt.ts'
-import type { Kit } from '../../runtime/define-action.ts'
+import type { ActionIo } from '../../runtime/define-action.ts'
 import { parseJson } from '../../runtime/parse-json.ts'
 import { writeFault } from '../../runtime/write-fault.ts'
 
-export type Env = Kit['env']
-type HasState = Pick<Kit, 'state'>
+export type Env = ActionIo['env']
+type HasState = Pick<ActionIo, 'state'>
 
 /** A directory that the steps of a GitHub job share, and that the runner empties after it. Undefined outside of such a job. */
 export const jobDirectory = (env: Env): string | undefined =>

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, jest, test } from '@jest/globals'
-import type { Kit } from '../../../src/runtime/define-action.ts'
+import type { ActionIo } from '../../../src/runtime/define-action.ts'
 import { undoMainAfterEach } from '../../runtime/undo-main.ts'
 
 const errors: string[] = []
@@ -33,9 +33,9 @@ const newJob = () => ({
 
 /** The error of a step with this input that is cancelled as soon as it knows its cloud. */
 async function cancel(cloud: string, env = newJob()) {
-  const run = async (_: unknown, kit: Kit) => {
+  const run = async (_: unknown, io: ActionIo) => {
     process.emit('SIGINT')
-    kit.signal.throwIfAborted()
+    io.signal.throwIfAborted()
   }
   const names = { id: 'x', name: 'x', description: 'x', icon: 'x', withoutName: 'create' }
   const inputs = z.object({ cloud: z.string().optional(), 'aws-region': z.string().optional() })

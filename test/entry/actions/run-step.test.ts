@@ -12,7 +12,7 @@ import { writeJobCloud } from '../../../src/features/local/platform/job-cloud.ts
 import { newClusterName } from '../../../src/platform/github/new-cluster-name.ts'
 import { useLocalAdvice } from '../../../src/runtime/advice.ts'
 import { processMark } from '../../../src/runtime/process-mark.ts'
-import { stepKit } from '../../operations/step-kit.ts'
+import { stepIo } from '../../operations/step-io.ts'
 
 const root = mkdtempSync(join(tmpdir(), 'run-step-'))
 afterAll(() => useLocalAdvice(false))
@@ -32,8 +32,8 @@ function job(variables: NodeJS.ProcessEnv = {}) {
     const own = Object.entries(inputs).map(([name, value]) => [`INPUT_${name.toUpperCase()}`, value])
     const stepEnv = { ...env, ...more, ...Object.fromEntries(own) }
     const action = { ...allActions.find((one) => one.id === id), run: async (parsed) => parsed }
-    const { kit, lines } = stepKit({})
-    const parsed = await asStep(action, stepEnv).run({}, kit)
+    const { io, lines } = stepIo({})
+    const parsed = await asStep(action, stepEnv).run({}, io)
     const spec = () => readRequest(parsed.given).spec
     return { name: parsed['cluster-name'], inputs: parsed, spec, lines }
   }

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { afterAll, expect, test } from '@jest/globals'
 import { asStep } from '../../../src/entry/actions/run-step.ts'
 import { provisionNodes } from '../../../src/operations/single-phase/definition.ts'
-import { stepKit } from '../../operations/step-kit.ts'
+import { stepIo } from '../../operations/step-io.ts'
 import { fakeCluster } from '../../simulator/fake-cluster.ts'
 
 const root = mkdtempSync(join(tmpdir(), 'unnamed-'))
@@ -17,7 +17,7 @@ test.each([
   'after a job whose provision-nodes has the name %j and the config %j, %i machines are left',
   async (name, config, left) => {
     const { world } = await fakeCluster()
-    const { kit } = stepKit({
+    const { io } = stepIo({
       RUNNER_TEMP: mkdtempSync(join(root, 'job-')),
       'INPUT_CLUSTER-NAME': name,
       INPUT_CONFIG: config,
@@ -28,10 +28,10 @@ test.each([
       'INPUT_ARTIFACT-URL': 'https://mirror.internal/rke2',
     })
     const running = () => [...world.instances.values()].filter(({ state }) => state === 'running').length
-    const step = asStep(provisionNodes, kit.env)
-    await step.run({}, kit)
+    const step = asStep(provisionNodes, io.env)
+    await step.run({}, io)
     expect(running()).toBe(1)
-    await step.post(kit, { ended: true })
+    await step.post(io, { ended: true })
     expect(running()).toBe(left)
   },
 )

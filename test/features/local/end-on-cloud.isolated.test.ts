@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { afterAll, expect, jest, test } from '@jest/globals'
 import * as z from 'zod'
 import { snapshotSchema } from '../../../src/decisions/workloads/snapshot.ts'
-import { stepKit } from '../../operations/step-kit.ts'
+import { stepIo } from '../../operations/step-io.ts'
 
 const [CLOUD, LAUNCHER] = [1, 2]
 const readScene = jest.fn()
@@ -61,7 +61,7 @@ test.each([
       GITHUB_ACTIONS: 'true',
       RUNNER_TEMP: mkdtempSync(join(directory, 'job-')),
     }
-    const { kit, lines, state } = stepKit(env)
+    const { io, lines, state } = stepIo(env)
     state.set('local-cloud', JSON.stringify({ process: { pid: CLOUD }, account: {} }))
     state
       .set(
@@ -71,8 +71,8 @@ test.each([
       .set('local-cloud-succeeded', succeeded)
 
     readScene.mockImplementation(read)
-    await explainFailure({ clusterName: 'c', failed }, stepKit(env).kit)
-    await endOnCloud(() => explainFailure({ clusterName: 'c', logsOf: [] }, kit), kit, { ended: true })
+    await explainFailure({ clusterName: 'c', failed }, stepIo(env).io)
+    await endOnCloud(() => explainFailure({ clusterName: 'c', logsOf: [] }, io), io, { ended: true })
     expect(lines.join().includes('kernel log')).toBe(printed)
   },
 )
@@ -81,7 +81,7 @@ test.each([
   ['failure', [expect.stringContaining('profile dig has denied open on /etc/resolv.conf')]],
   ['success', []],
 ])('after a job’s %s, AppArmor’s denials since the start are %j', async (status, expected) => {
-  const { kit, lines, state } = stepKit({
+  const { io, lines, state } = stepIo({
     'INPUT_JOB-STATUS': status,
     RUNNER_TEMP: mkdtempSync(join(directory, 'job-')),
   })
@@ -90,6 +90,6 @@ test.each([
     .set('local-cloud-process', JSON.stringify({ launcher: { pid: LAUNCHER }, startedAt: 100_500, host: {} }))
     .set('local-cloud-succeeded', 'true')
 
-  await endOnCloud(async () => {}, kit, { ended: true })
+  await endOnCloud(async () => {}, io, { ended: true })
   expect(lines.filter((line) => line.includes('AppArmor'))).toEqual(expected)
 })

@@ -6,7 +6,7 @@ import { endJob } from '../../../src/operations/frame/end-job.ts'
 import { chooseMachines } from '../../../src/phases/choose/choose-machines.ts'
 import { provisionNodes } from '../../../src/phases/provision-nodes.ts'
 import { parseInputs } from '../../../src/runtime/inputs.ts'
-import { stepKit } from '../../operations/step-kit.ts'
+import { stepIo } from '../../operations/step-io.ts'
 import { addImage } from '../../phases/add-image.ts'
 import { fakeCluster } from '../../simulator/fake-cluster.ts'
 
@@ -33,8 +33,8 @@ const imagesOf = (lines: readonly string[]) =>
 
 test('an image is made, nothing else is left, and new machines start from it', async () => {
   const { world, sent, context, lines } = await fakeCluster({ servers: 1, agents: 1 })
-  const { kit, outputs } = stepKit()
-  await runBakeImage(inputs(), kit)
+  const { io, outputs } = stepIo()
+  await runBakeImage(inputs(), io)
   const [image] = world.images.values()
   expect(outputs).toEqual({
     'image-id': image?.id,
@@ -42,7 +42,7 @@ test('an image is made, nothing else is left, and new machines start from it', a
     'expires-at': expect.stringMatching(/^20\d\d-/),
   })
   expect(sent.map(({ name }) => name)).toEqual(['ready', 'install-rke2', 'forget-machine'])
-  await endJob(kit, { ended: true })
+  await endJob(io, { ended: true })
   expect(standing(world)).toEqual([])
   await provisionNodes.run(context)
   const from = `${image?.id} (amd64), which has RKE2 installed: made by bake-image at 20`
@@ -52,14 +52,14 @@ test('an image is made, nothing else is left, and new machines start from it', a
 
 test('import: true makes another image beside one with archives, and the newest is used', async () => {
   const { world, sent, context, lines } = await fakeCluster({ servers: 1, agents: 0 })
-  await runBakeImage(inputs(), stepKit().kit)
+  await runBakeImage(inputs(), stepIo().io)
   sent.length = 0
 
-  const { kit, outputs } = stepKit()
-  await runBakeImage(inputs({ import: 'true' }), kit)
+  const { io, outputs } = stepIo()
+  await runBakeImage(inputs({ import: 'true' }), io)
   expect(sent.map(({ name }) => name)).toEqual(['ready', 'install-rke2', 'import-images', 'forget-machine'])
   expect(world.images.size).toBe(2)
-  await runBakeImage(inputs({ import: 'true' }), stepKit().kit)
+  await runBakeImage(inputs({ import: 'true' }), stepIo().io)
   expect(world.images.size).toBe(2)
   await provisionNodes.run(context)
   expect(imagesOf(lines)).toEqual([expect.stringContaining(`${outputs['image-id']}`)])
@@ -67,34 +67,34 @@ test('import: true makes another image beside one with archives, and the newest 
 
 /** A run that is cancelled when the machine is ready for its image. */
 async function cancelledRun(room: Awaited<ReturnType<typeof fakeCluster>>) {
-  const { kit, lines } = stepKit({ 'INPUT_JOB-STATUS': 'cancelled' })
+  const { io, lines } = stepIo({ 'INPUT_JOB-STATUS': 'cancelled' })
   const controller = new AbortController()
   room.amend('forget-machine', () => void controller.abort(new Error('cancelled')))
-  const failure = await runBakeImage(inputs(), { ...kit, signal: controller.signal }).catch(String)
+  const failure = await runBakeImage(inputs(), { ...io, signal: controller.signal }).catch(String)
   expect(failure).toBe('Error: cancelled')
 
-  return { kit, lines }
+  return { io, lines }
 }
 
 test('after a cancel the post step deletes the machine', async () => {
   const room = await fakeCluster()
-  const { kit } = await cancelledRun(room)
+  const { io } = await cancelledRun(room)
   expect(room.world.instances.size).toBe(1)
-  await endJob(kit, { ended: false })
+  await endJob(io, { ended: false })
   expect([standing(room.world), room.world.images.size]).toEqual([[], 0])
 })
 
 test('the next run continues with the machine of a killed one', async () => {
   const room = await fakeCluster()
-  const { kit } = await cancelledRun(room)
+  const { io } = await cancelledRun(room)
   const [first] = room.world.instances.keys()
   // Not by their number: EC2 forgets a terminated machine after an hour, which is seconds here.
   const others = () => [...room.world.instances.keys()].filter((id) => id !== first)
-  await runBakeImage(inputs(), kit)
+  await runBakeImage(inputs(), io)
   expect([others(), room.world.images.size]).toEqual([[], 1])
   // Nothing has changed since, so a third run only looks.
-  await runBakeImage(inputs(), kit)
-  await endJob(kit, { ended: true })
+  await runBakeImage(inputs(), io)
+  await endJob(io, { ended: true })
   expect([others(), room.world.images.size, standing(room.world)]).toEqual([[], 1, []])
 })
 

@@ -15,7 +15,7 @@ import { provisionNodes } from '../../../src/phases/provision-nodes.ts'
 import { readSecret } from '../../../src/platform/aws/parameters.ts'
 import { describeError } from '../../../src/runtime/errors.ts'
 import { parseInputs } from '../../../src/runtime/inputs.ts'
-import { stepKit } from '../../operations/step-kit.ts'
+import { stepIo } from '../../operations/step-io.ts'
 import { fakeCluster } from '../../simulator/fake-cluster.ts'
 import { runningOf } from '../../simulator/nodes/machine.ts'
 
@@ -145,8 +145,8 @@ test('from with the name of the original is refused, and teardown: always does n
   const { context } = await original({ agents: 0 })
   const inputs = () =>
     parseInputs(rootAction.inputs, { 'cluster-name': 'pr-42', from: 'shop', teardown: 'always' })
-  const { kit } = stepKit()
-  await expect(rootAction.run(inputs(), kit)).rejects.toFailWith('cluster-exists', 'copy of shop')
-  await rootAction.post?.(kit, { inputs, ended: true, jobStatus: 'failure' })
+  const { io } = stepIo()
+  await expect(rootAction.run(inputs(), io)).rejects.toFailWith('cluster-exists', 'copy of shop')
+  await rootAction.post?.(io, { inputs, ended: true, jobStatus: 'failure' })
   expect(await nodesOf(context)).toMatchObject([{ state: 'running' }])
 })

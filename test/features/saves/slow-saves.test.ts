@@ -11,7 +11,7 @@ import { startMachines } from '../../../src/phases/provision/switch-machines.ts'
 import { tagResources } from '../../../src/platform/aws/leftovers.ts'
 import { systemClock } from '../../../src/runtime/clock.ts'
 import { describeError } from '../../../src/runtime/errors.ts'
-import { stepKit } from '../../operations/step-kit.ts'
+import { stepIo } from '../../operations/step-io.ts'
 import { fakeCluster } from '../../simulator/fake-cluster.ts'
 import { runningOf } from '../../simulator/nodes/machine.ts'
 import { skipWaits } from '../../simulator/skip-waits.ts'
@@ -86,9 +86,9 @@ async function original() {
 }
 
 async function down(cluster: string): Promise<string> {
-  const { kit, lines } = stepKit()
+  const { io, lines } = stepIo()
   const inputs = { 'cluster-name': cluster, timeout: 20, 'on-busy': 'fail', 'only-own': false }
-  await runTeardown({ ...inputs, 'job-status': '' }, kit)
+  await runTeardown({ ...inputs, 'job-status': '' }, io)
   return lines.join('\n')
 }
 

@@ -2,7 +2,7 @@ import { CreateSecurityGroupCommand } from '@aws-sdk/client-ec2'
 import { expect, test } from '@jest/globals'
 import { runTeardown } from '../../../src/operations/down/down.ts'
 import { fakeCluster } from '../../simulator/fake-cluster.ts'
-import { stepKit } from '../step-kit.ts'
+import { stepIo } from '../step-io.ts'
 
 const options = { 'aws-region': 'eu-west-1', timeout: 20, 'on-busy': 'fail', 'only-own': false } as const
 
@@ -18,8 +18,8 @@ async function tearDown(name: string, standing: readonly string[]) {
         ],
       }),
     )
-  const { kit, lines } = stepKit()
-  await runTeardown({ 'cluster-name': name, ...options }, kit)
+  const { io, lines } = stepIo()
+  await runTeardown({ 'cluster-name': name, ...options }, io)
   return lines.filter((line) => line.startsWith('notice'))
 }
 

@@ -14,7 +14,7 @@ import { processMark } from '../../../src/runtime/process-mark.ts'
 import { storedKubeconfig } from '../../decisions/state/stored-kubeconfig.ts'
 import { startIdleProcess } from '../../idle-process.ts'
 import { answering } from '../../platform/aws/model/answering.ts'
-import { stepKit } from '../step-kit.ts'
+import { stepIo } from '../step-io.ts'
 
 const directory = mkdtempSync(join(tmpdir(), 'rke2-action-access-'))
 afterAll(() => rmSync(directory, { recursive: true, force: true }))
@@ -31,10 +31,10 @@ const kubeconfig = `${storedKubeconfig({ server: SERVER })}    exec: { command: 
 
 /** A step of a job, or a run outside of a workflow. */
 function stepOf(apiAccess, hasPostStep = true, machines: readonly object[] = [], Value = kubeconfig) {
-  const step = stepKit({}, { hasPostStep })
+  const step = stepIo({}, { hasPostStep })
   const exported: Record<string, string> = {}
-  const kit = {
-    ...step.kit,
+  const io = {
+    ...step.io,
     tempDirectory: directory,
     exportVariable: (name: string, value: string) => void Object.assign(exported, { [name]: value }),
   }
@@ -44,7 +44,7 @@ function stepOf(apiAccess, hasPostStep = true, machines: readonly object[] = [],
     aws: { ssm, region: 'eu-west-1' },
     spec: { clusterName: 'demo', apiAccess },
   }
-  return { ...step, exported, kit, open: () => openApiAccess(access, kit) }
+  return { ...step, exported, io, open: () => openApiAccess(access, io) }
 }
 
 const balancers = join(directory, 'demo.kubeconfig')
@@ -108,14 +108,14 @@ test.each([
 ])(
   'the end of a job stops the session process; after a %s its log is printed if something happened: %#',
   async (status, text, isLogged) => {
-    const { kit, lines, state } = stepOf('session')
+    const { io, lines, state } = stepOf('session')
     const child = startIdleProcess({ detached: true })
     await once(child, 'spawn')
     const log = join(directory, 'demo.session.log')
     writeFileSync(log, text)
     state.set('api-access', JSON.stringify({ pid: child.pid, mark: processMark(child.pid), log }))
     const ended = once(child, 'exit')
-    await closeApiAccess(kit, status)
+    await closeApiAccess(io, status)
     expect((await ended)[1]).toBe('SIGTERM')
     expect(lines.join('\n').includes('another server')).toBe(isLogged)
     expect(lines.join('\n')).not.toContain('SIGTERM')

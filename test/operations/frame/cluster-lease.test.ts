@@ -9,7 +9,7 @@ import { provisionNodes } from '../../../src/phases/provision-nodes.ts'
 import { cutPower } from '../../../src/platform/aws/instance-power.ts'
 import { runIdentity } from '../../../src/platform/github/run-identity.ts'
 import { fakeCluster } from '../../simulator/fake-cluster.ts'
-import { stepKit } from '../step-kit.ts'
+import { stepIo } from '../step-io.ts'
 
 /** A cluster that a step of `run` created, and the post step of a cancelled step of this run. */
 async function cancelled(run: Context['run']) {
@@ -17,9 +17,9 @@ async function cancelled(run: Context['run']) {
   const { aws, clock, log, signal } = context
   const lease = { cluster: 'pr-42', aws, clock, log, signal, run }
   await withLease(lease, { onBusy: 'fail', timeout: 20, idleSeconds: 600 }, () => provisionNodes.run(context))
-  const { kit, summaries } = stepKit()
-  startRecord(context.spec, kit)({ heldLease: true })
-  await endJob({ ...kit, log }, { ended: false })
+  const { io, summaries } = stepIo()
+  startRecord(context.spec, io)({ heldLease: true })
+  await endJob({ ...io, log }, { ended: false })
   return { world, lines, summaries }
 }
 
@@ -27,7 +27,7 @@ const stamped = ({ tags }: World) => [...tags.values()].filter((of) => tagKeys.c
 const leases = ({ parameters }: World) => [...parameters.keys()].filter((name) => name.includes('/lease.'))
 
 test('after a cancelled step the post step tags the cluster, reports it, and releases the lease', async () => {
-  const { world, lines, summaries } = await cancelled(runIdentity(stepKit().kit.env))
+  const { world, lines, summaries } = await cancelled(runIdentity(stepIo().io.env))
   expect(stamped(world)).not.toEqual([])
   expect(lines.join('\n')).toMatch(/warning .*The run was interrupted\. These resources of pr-42 exist/)
   expect([summaries.length, leases(world)]).toEqual([1, []])
@@ -46,7 +46,7 @@ test.each([
   ['free without a post step', false, []],
 ])('after a step the cluster is %s', async (_, hasPostStep, expected) => {
   const { context, world } = await fakeCluster()
-  await withClusterLease(context.spec, stepKit({}, { hasPostStep }).kit, async () => {})
+  await withClusterLease(context.spec, stepIo({}, { hasPostStep }).io, async () => {})
   expect(leases(world)).toEqual(expected)
 })
 
@@ -64,9 +64,9 @@ test('a cluster on which another run has a drill is not touched, nor deleted aft
     until: until++,
     now: 1,
   }))
-  const { kit, state } = stepKit()
+  const { io, state } = stepIo()
   const work = async () => expect('called').toBe('not called')
-  await expect(withClusterLease(context.spec, kit, work)).rejects.toFailWith('cluster-busy', by, 'drills')
+  await expect(withClusterLease(context.spec, io, work)).rejects.toFailWith('cluster-busy', by, 'drills')
   expect((await context.nodes()).agents.map(({ state: power }) => power)).not.toContain('running')
   expect([...state.values()].join()).not.toContain('"heldLease":true')
 })

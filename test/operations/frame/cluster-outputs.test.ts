@@ -12,10 +12,10 @@ test('the output cluster has the address of every node, before and after the wor
     balancer: async () => undefined,
   }
   const seen = []
-  const kit = { output: (name, value) => name === 'cluster' && seen.push(JSON.parse(value)) }
-  await setClusterOutputs(context, kit)
+  const io = { output: (name, value) => name === 'cluster' && seen.push(JSON.parse(value)) }
+  await setClusterOutputs(context, io)
   nodes.agents.push(node('pr-42-agent-1', '10.0.0.5'))
-  await setClusterOutputs(context, kit)
+  await setClusterOutputs(context, io)
   const server = { name: 'pr-42-server-1', address: '10.0.0.4' }
   expect(seen).toEqual([
     {

@@ -6,7 +6,7 @@ import { states } from '../../../src/platform/github/job-files.ts'
 import { assumePolicies } from '../../phases/role-session.ts'
 import { serveJobRole } from '../../platform/github/job-role.ts'
 import { fakeCluster } from '../../simulator/fake-cluster.ts'
-import { stepKit } from '../step-kit.ts'
+import { stepIo } from '../step-io.ts'
 
 let job = { requests: [], close: () => {} }
 afterEach(() => {
@@ -31,10 +31,10 @@ async function operateInJob(operation) {
   )
   // The local cloud would not know new keys, so only the request for them is seen.
   job.state.tokenStatus = 500
-  const { kit } = stepKit(process.env)
+  const { io } = stepIo(process.env)
   const planned = { finishes: ['creation'], plan: async () => ({ steps: [] }), work: () => ({ phases: [] }) }
-  await operate({ ...planned, ...operation }, { given: { 'cluster-name': 'pr-42' } }, kit)
-  return states.record.get(kit)
+  await operate({ ...planned, ...operation }, { given: { 'cluster-name': 'pr-42' } }, io)
+  return states.record.get(io)
 }
 
 test('the role is recorded for the post step also without a teardown', async () => {

@@ -1,5 +1,5 @@
 import { expect, jest, test } from '@jest/globals'
-import { stepKit } from '../step-kit.ts'
+import { stepIo } from '../step-io.ts'
 
 jest.unstable_mockModule('../../../src/context/open-context.ts', () => ({
   openContext: () => ({ nodes: () => new Promise(() => {}) }),
@@ -7,9 +7,9 @@ jest.unstable_mockModule('../../../src/context/open-context.ts', () => ({
 const { explainFailure } = await import('../../../src/operations/frame/explain-failure.ts')
 
 test('the explanation of a failed job gives up when a request to AWS hangs', async () => {
-  const { kit, lines } = stepKit()
+  const { io, lines } = stepIo()
   const sleep = jest.fn(async () => {})
-  await explainFailure({ clusterName: 'c', logsOf: [] }, { ...kit, clock: { now: Date.now, sleep } })
+  await explainFailure({ clusterName: 'c', logsOf: [] }, { ...io, clock: { now: Date.now, sleep } })
   expect(sleep).toHaveBeenCalledWith(45_000, expect.anything())
   expect(lines).toEqual([expect.stringContaining('could not be listed: no response within 45 seconds')])
 })

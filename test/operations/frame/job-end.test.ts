@@ -23,7 +23,7 @@ import { aScene } from '../../decisions/workloads/a-scene.ts'
 import { startIdleProcess } from '../../idle-process.ts'
 import { fakeCluster } from '../../simulator/fake-cluster.ts'
 import { failing, packedFile } from '../../simulator/nodes/script.ts'
-import { stepKit } from '../step-kit.ts'
+import { stepIo } from '../step-io.ts'
 
 const LEASE = /\/lease\./
 
@@ -43,7 +43,7 @@ interface Job {
 async function job({ settings: own, status = 'success', ended = true, work, undo, meanwhile }: Job) {
   const settings = { balancer: 'none', ...own }
   const room = await fakeCluster({ servers: 1, agents: 1, ...settings })
-  const { kit, lines, summaries, state } = stepKit({ 'INPUT_JOB-STATUS': status })
+  const { io, lines, summaries, state } = stepIo({ 'INPUT_JOB-STATUS': status })
   const phases = [provisionNodes, async (context) => work?.(context)]
   const operation = {
     ...up,
@@ -62,13 +62,13 @@ async function job({ settings: own, status = 'success', ended = true, work, undo
     agents: 1,
     ...settings,
   }
-  const step = operate(operation, { given }, kit)
+  const step = operate(operation, { given }, io)
   const failure = await step.then(
     () => undefined,
     (error: unknown) => error,
   )
-  await meanwhile?.({ ...room, state, kit })
-  const end = await endJob(kit, { ended }, undo).then(
+  await meanwhile?.({ ...room, state, io })
+  const end = await endJob(io, { ended }, undo).then(
     () => undefined,
     (error: unknown) => error,
   )
@@ -160,9 +160,9 @@ test.each([
 test('a cluster that another run has taken over stays, and the job does not fail', async () => {
   const { end, lines, standing } = await job({
     settings: { teardown: 'always' },
-    async meanwhile({ context, kit }) {
-      await releaseLeases(leaseContext(context.spec, kit))
-      const other = leaseContext(context.spec, stepKit({ GITHUB_RUN_ID: '43' }).kit)
+    async meanwhile({ context, io }) {
+      await releaseLeases(leaseContext(context.spec, io))
+      const other = leaseContext(context.spec, stepIo({ GITHUB_RUN_ID: '43' }).io)
       await acquireLease(other, { onBusy: 'fail', timeout: 20 })
     },
   })
@@ -219,8 +219,8 @@ test('an error of STS that is not about credentials is not blamed on them', asyn
 test('a command whose credentials have expired gives no advice about workflows', async () => {
   const { end } = await job({
     settings: { teardown: 'always' },
-    meanwhile({ failCall, kit }) {
-      kit.isWholeJob = true
+    meanwhile({ failCall, io }) {
+      io.isWholeJob = true
       failCall('GetCallerIdentity', () => new AwsFault('ExpiredToken', 'The security token is expired'))
     },
   })
@@ -377,8 +377,8 @@ test.each([
 ])('%s', async (_, isWholeJob, machines) => {
   const { standing } = await job({
     settings: { teardown: 'always' },
-    meanwhile({ kit, world }) {
-      kit.isWholeJob = isWholeJob
+    meanwhile({ io, world }) {
+      io.isWholeJob = isWholeJob
       useAccount({ local: { region: world.region, endsWithJob: true } })
     },
   }).finally(() => useAccount({}))

@@ -93,7 +93,7 @@ test('one archive has the folders of the nodes and of the cluster, and names wha
 test('the state of another cluster, diagnosed before in this job, is not in the archive', async () => {
   const home = mkdtempSync(join(tmpdir(), 'diagnosis-'))
   const directory = join(home, 'rke2-diagnose')
-  const kit = {
+  const io = {
     clock: { now: () => 0, sleep: () => Promise.resolve() },
     env: {},
     log: silentLog,
@@ -103,7 +103,7 @@ test('the state of another cluster, diagnosed before in this job, is not in the 
     const node = machine(`${name}-server-1`, 'server')
     const runner = runnerWith(() => (answers ? [[`${name}.yaml`, 'kind: List\n']] : undefined))
     const logs = [{ node, log: 'text\n', pods: '', fault: undefined }]
-    return addWholeLogs(runner, directory, diagnoses([node], logs), kit)
+    return addWholeLogs(runner, directory, diagnoses([node], logs), io)
   }
   try {
     await diagnose('a', true)

@@ -8,7 +8,7 @@ import { provisionNodes } from '../../../src/phases/provision-nodes.ts'
 import { createMachine } from '../../platform/nodes/scripts/machine.ts'
 import { fakeCluster } from '../../simulator/fake-cluster.ts'
 import { failing } from '../../simulator/nodes/script.ts'
-import { stepKit } from '../step-kit.ts'
+import { stepIo } from '../step-io.ts'
 
 // Its log needs several answers.
 test('the archive has what the machines return through Run Command', async () => {
@@ -21,10 +21,10 @@ test('the archive has what the machines return through Run Command', async () =>
   writeFileSync(join(logs, 'kubelet.log'), `${text}token: abc123\n`)
   scripts['pack-node'] = ({ text }) => Buffer.from(machine.enter(['/bin/bash', '-c', text]).stdout)
   scripts['pack-cluster'] = failing('no API')
-  const { kit, lines, outputs } = stepKit()
+  const { io, lines, outputs } = stepIo()
   const tempDirectory = mkdtempSync(join(tmpdir(), 'node-logs-'))
   try {
-    await runNodeLogs({ 'cluster-name': 'pr-42', 'aws-region': world.region }, { ...kit, tempDirectory })
+    await runNodeLogs({ 'cluster-name': 'pr-42', 'aws-region': world.region }, { ...io, tempDirectory })
     const names = execFileSync('tar', ['-tzf', outputs['archive'] ?? ''], { encoding: 'utf8' })
     expect(names).toContain('rke2-diagnose/pr-42-server-1/kubelet.log\n')
     expect(lines.join('\n')).toContain('the state of the cluster is incomplete: no server returned it')

@@ -2,17 +2,17 @@ import { expect, test } from '@jest/globals'
 import { runNodeLogs } from '../../../src/operations/logs/logs.ts'
 import { provisionNodes } from '../../../src/phases/provision-nodes.ts'
 import { fakeCluster } from '../../simulator/fake-cluster.ts'
-import { stepKit } from '../step-kit.ts'
+import { stepIo } from '../step-io.ts'
 
 test('a mistyped name fails the command, but not the diagnosis of a job that created nothing', async () => {
   const { context, world } = await fakeCluster({ servers: 1, agents: 0 })
   await provisionNodes.run(context)
-  const { kit, lines } = stepKit()
+  const { io, lines } = stepIo()
   const inputs = { 'cluster-name': 'pr-24', 'aws-region': world.region }
-  await expect(runNodeLogs(inputs, { ...kit, isWholeJob: true })).rejects.toFailWith(
+  await expect(runNodeLogs(inputs, { ...io, isWholeJob: true })).rejects.toFailWith(
     'cluster-missing',
     '"pr-42"',
   )
-  await runNodeLogs(inputs, kit)
+  await runNodeLogs(inputs, io)
   expect(lines).toContainEqual(expect.stringMatching(/^notice .*no cluster pr-24/))
 })

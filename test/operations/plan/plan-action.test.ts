@@ -6,7 +6,7 @@ import { plan } from '../../../src/operations/plan/definition.ts'
 import { provisionNodes } from '../../../src/operations/single-phase/definition.ts'
 import { readInputs } from '../../../src/runtime/inputs.ts'
 import { fakeCluster } from '../../simulator/fake-cluster.ts'
-import { stepKit } from '../step-kit.ts'
+import { stepIo } from '../step-io.ts'
 
 const directories: string[] = []
 afterEach(async () => {
@@ -23,19 +23,19 @@ const env = {
   'INPUT_ARTIFACT-URL': 'https://mirror.internal/rke2',
 }
 
-/** The kit of a step, and what it writes. */
+/** The ActionIo of a step, and what it writes. */
 async function step() {
   const tempDirectory = await mkdtemp(join(tmpdir(), 'rke2-plan-'))
   directories.push(tempDirectory)
-  const made = stepKit()
-  return { ...made, kit: { ...made.kit, env, tempDirectory, hasPostStep: false } }
+  const made = stepIo()
+  return { ...made, io: { ...made.io, env, tempDirectory, hasPostStep: false } }
 }
 
 test('a plan writes its file, outputs and summary; a quota that would be exceeded is a warning', async () => {
   const { world } = await fakeCluster()
   world.quotas.set('L-1216C47A', 1)
-  const { kit, outputs, lines, summaries } = await step()
-  await plan.run(readInputs(plan.inputs, env), kit)
+  const { io, outputs, lines, summaries } = await step()
+  await plan.run(readInputs(plan.inputs, env), io)
   const written = JSON.parse(await readFile(outputs['plan-path'] ?? '', 'utf8'))
   expect(written).toMatchObject({ version: 1, cluster: 'pr-42', exists: false })
   // A t3.large at 0.12, 30 GB at 0.1 a month, a balancer at 0.03 and a public address at 0.005 for four hours: the local cloud's figures.
@@ -55,11 +55,11 @@ test('a plan writes its file, outputs and summary; a quota that would be exceede
 test('a run reports the same cost, or an empty one with the reason when prices can’t be read', async () => {
   const { world } = await fakeCluster()
   const first = await step()
-  await provisionNodes.run(readInputs(provisionNodes.inputs, env), first.kit)
+  await provisionNodes.run(readInputs(provisionNodes.inputs, env), first.io)
   expect(first.outputs['cost-estimate-usd']).toBe('0.64')
   world.faults.inject({ name: 'throttle:GetProducts', count: 100 })
   const second = await step()
-  await provisionNodes.run(readInputs(provisionNodes.inputs, env), second.kit)
+  await provisionNodes.run(readInputs(provisionNodes.inputs, env), second.io)
   expect(second.outputs['cost-estimate-usd']).toBe('')
   expect(second.lines.join('\n')).toMatch(
     /no cost estimate: AWS’s price list cannot be read: GetProducts failed with Throttling.*: Rate exceeded/,

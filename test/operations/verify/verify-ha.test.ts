@@ -8,7 +8,7 @@ import { runVerifyHa } from '../../../src/operations/verify/verify.ts'
 import { ensureSecurityGroup } from '../../../src/platform/aws/security-groups.ts'
 import { parseInputs } from '../../../src/runtime/inputs.ts'
 import { fakeCluster } from '../../simulator/fake-cluster.ts'
-import { stepKit } from '../step-kit.ts'
+import { stepIo } from '../step-io.ts'
 
 let tempDirectory = ''
 beforeEach(async () => {
@@ -18,9 +18,9 @@ afterEach(() => rm(tempDirectory, { recursive: true }))
 
 test('without such a cluster the error names it, and the next steps get a verdict', async () => {
   await fakeCluster()
-  const { kit, outputs } = stepKit()
+  const { io, outputs } = stepIo()
   const inputs = parseInputs(verifyHa.inputs, { 'cluster-name': 'pr-24' })
-  await expect(runVerifyHa(inputs, { ...kit, tempDirectory })).rejects.toFailWith(
+  await expect(runVerifyHa(inputs, { ...io, tempDirectory })).rejects.toFailWith(
     'cluster-missing',
     'pr-24',
     'eu-west-1',
@@ -39,7 +39,7 @@ test('a cluster whose machines have expired is not called missing', async () => 
     tags: { [tagKeys.cluster]: 'pr-42' },
   })
   const inputs = parseInputs(verifyHa.inputs, { 'cluster-name': 'pr-42' })
-  await expect(runVerifyHa(inputs, { ...stepKit().kit, tempDirectory })).rejects.toFailWith(
+  await expect(runVerifyHa(inputs, { ...stepIo().io, tempDirectory })).rejects.toFailWith(
     'cluster-missing',
     'pr-42',
     'eu-west-1',

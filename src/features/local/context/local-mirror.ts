@@ -1,7 +1,7 @@
 import { readRequest } from '../../../context/read-spec.ts'
 import { settingsError } from '../../../decisions/settings/settings.ts'
 import { currentAccount } from '../../../platform/aws/account.ts'
-import type { Kit } from '../../../runtime/define-action.ts'
+import type { ActionIo } from '../../../runtime/define-action.ts'
 import type { Parsed } from '../../../runtime/inputs.ts'
 import { preinstallFaults } from '../decisions/local-settings.ts'
 import { addRelease } from '../platform/local-cloud-api.ts'
@@ -14,7 +14,7 @@ const SOURCES = ['channel-url', 'artifact-url'] as const
  */
 export async function withLocalMirror<Inputs extends Parsed>(
   inputs: Inputs,
-  { log, signal }: Pick<Kit, 'log' | 'signal'>,
+  { log, signal }: Pick<ActionIo, 'log' | 'signal'>,
 ): Promise<Inputs> {
   const { endpoint, local } = currentAccount()
   if (!endpoint || !local) return inputs

@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path'
 import { parseReady, type Ready } from '../../../../local-cloud/client.ts'
 import type { Account } from '../../../platform/aws/account.ts'
 import type { BackgroundProcess } from '../../../runtime/background-process.ts'
-import type { Kit } from '../../../runtime/define-action.ts'
+import type { ActionIo } from '../../../runtime/define-action.ts'
 import { UserError } from '../../../runtime/errors.ts'
 import { processMark } from '../../../runtime/process-mark.ts'
 
@@ -32,7 +32,7 @@ export interface DetachedStart {
  */
 export async function startDetachedCloud(
   { program, flags, env = process.env, withinSeconds, onSpawn }: DetachedStart,
-  { clock, log, signal, tempDirectory }: Kit,
+  { clock, log, signal, tempDirectory }: ActionIo,
 ): Promise<{ ready: Ready; process: BackgroundProcess }> {
   const file = join(tempDirectory, 'local-cloud.log')
   const out = openSync(file, 'w')
@@ -62,7 +62,7 @@ export async function startDetachedCloud(
   }
 }
 
-function reportWarnings(lines: readonly string[], log: Kit['log']): void {
+function reportWarnings(lines: readonly string[], log: ActionIo['log']): void {
   for (const line of lines) if (line.startsWith('warning: ')) log.warning(line.slice('warning: '.length))
 }
 

@@ -7,7 +7,7 @@ import { useAccount } from '../../../../platform/aws/account.ts'
 import { type JobCloud, jobFiles, states } from '../../../../platform/github/job-files.ts'
 import { readJobClusters, updateJobCluster } from '../../../../platform/github/job-records.ts'
 import { normalText } from '../../../../runtime/decode-text.ts'
-import type { ActionDefinition, Kit } from '../../../../runtime/define-action.ts'
+import type { ActionDefinition, ActionIo } from '../../../../runtime/define-action.ts'
 import { UserError } from '../../../../runtime/errors.ts'
 import { DETAIL } from '../../../../runtime/events.ts'
 import { inputValue, NOT_GIVEN, type Parsed, parseInputs } from '../../../../runtime/inputs.ts'
@@ -28,14 +28,14 @@ const START_SECONDS = 2_400
  */
 export function chooseCloud(
   { inputs, withoutName }: Pick<ActionDefinition, 'inputs' | 'withoutName'>,
-  kit: Kit<string>,
+  io: ActionIo<string>,
 ): 'aws' | 'local' | 'start' {
   // Such an action calls no cloud.
   if (!('aws-region' in inputs.shape)) return 'aws'
   // Also where it is not declared: GitHub would only warn, and the step would change the job's AWS account.
-  const asked = normalText(inputValue('cloud', kit.env)).trim()
+  const asked = normalText(inputValue('cloud', io.env)).trim()
   if (!('cloud' in inputs.shape)) parseInputs(z.object(cloudInput), { cloud: asked })
-  if (asked === 'local' && !jobFiles.localCloud.read(kit.env)) {
+  if (asked === 'local' && !jobFiles.localCloud.read(io.env)) {
     if (withoutName !== 'create')
       throw new UserError(
         'cloud: local is set, but no earlier step of this job has started a cluster with it',
@@ -44,16 +44,16 @@ export function chooseCloud(
           hint: 'Nothing was changed, and AWS was not called. Set cloud: local on provision-nodes or the root action, in this job. Later steps follow it.',
         },
       )
-    const [other] = readJobClusters(kit.env)
+    const [other] = readJobClusters(io.env)
     if (other) throw bothClouds(`has the cluster ${other.name} on AWS`)
-    writeJobCloud(kit.env)
+    writeJobCloud(io.env)
     return 'start'
   }
-  const cloud = enterJobCloud(kit.env)
+  const cloud = enterJobCloud(io.env)
   if (!cloud) return 'aws'
   if (asked === 'aws') throw bothClouds('has a local cloud')
-  states.usedCloud.save(kit, cloud)
-  kit.log.info('this job has a local cloud, so this step does not use AWS')
+  states.usedCloud.save(io, cloud)
+  io.log.info('this job has a local cloud, so this step does not use AWS')
   return 'local'
 }
 
@@ -71,7 +71,7 @@ const bothClouds = (what: string) =>
 export function parseLocalInputs(
   schema: z.ZodObject,
   { values, config }: SelectedCluster,
-  { env, isFirst }: { env: Kit['env']; isFirst: boolean },
+  { env, isFirst }: { env: ActionIo['env']; isFirst: boolean },
 ) {
   const typed = Object.entries(values).map(([input, value]) => [input, value.trim()])
   const given = { ...config, ...Object.fromEntries(typed.filter(([, value]) => value)) }
@@ -90,17 +90,17 @@ export function parseLocalInputs(
 /** Starts the local cloud for the rest of the job, with the release and the room that the inputs ask for. */
 export async function startJobCloud<Inputs extends Parsed>(
   inputs: Inputs,
-  kit: Kit<string>,
+  io: ActionIo<string>,
 ): Promise<Inputs> {
   assertLinux()
   const { spec, requested } = readRequest(inputs.given)
-  for (const warning of unreachableMirrors(spec)) kit.log.warning(warning)
+  for (const warning of unreachableMirrors(spec)) io.log.warning(warning)
   const chosen = (input: 'channel-url' | 'artifact-url') => requested.chosen[input] as string | undefined
   const sources = { 'channel-url': chosen('channel-url'), 'artifact-url': chosen('artifact-url') }
   const { awsRegion: region, rke2Version: rke2 } = spec
-  const planned = await (await import('../plan-local-cloud.ts')).planLocalCloud(spec, kit.signal)
-  kit.log.scoped('local-cloud').info(`preparing RKE2 ${rke2} on this runner`)
-  const before = { startedAt: kit.clock.now(), host: readHostSettings() }
+  const planned = await (await import('../plan-local-cloud.ts')).planLocalCloud(spec, io.signal)
+  io.log.scoped('local-cloud').info(`preparing RKE2 ${rke2} on this runner`)
+  const before = { startedAt: io.clock.now(), host: readHostSettings() }
   const { ready, process: started } = await startDetachedCloud(
     {
       program: programOfCloud(),
@@ -112,21 +112,21 @@ export async function startJobCloud<Inputs extends Parsed>(
         speed: SPEED,
         state: DISK_BASE,
         internet: true,
-        'temporary-cache': !kit.env['XDG_CACHE_HOME'],
+        'temporary-cache': !io.env['XDG_CACHE_HOME'],
       }),
       // The runner deletes this directory after the job.
-      env: { XDG_CACHE_HOME: join(kit.tempDirectory, 'cache'), ...kit.env },
+      env: { XDG_CACHE_HOME: join(io.tempDirectory, 'cache'), ...io.env },
       withinSeconds: START_SECONDS,
-      onSpawn: (launcher) => states.startedCloud.save(kit, { launcher, ...before }),
+      onSpawn: (launcher) => states.startedCloud.save(io, { launcher, ...before }),
     },
-    { ...kit, log: kit.log.scoped('local-cloud') },
+    { ...io, log: io.log.scoped('local-cloud') },
   )
   const cloud: JobCloud = { process: started, account: accountOf(ready, { sources, endsWithJob: true }) }
-  states.usedCloud.save(kit, cloud)
-  writeJobCloud(kit.env, cloud)
-  updateJobCluster(kit.env, spec.clusterName, { region: ready.region })
+  states.usedCloud.save(io, cloud)
+  writeJobCloud(io.env, cloud)
+  updateJobCluster(io.env, spec.clusterName, { region: ready.region })
   useAccount(cloud.account)
-  kit.log
+  io.log
     .scoped('local-cloud')
     .info(ready.parts, ready.rke2 === 'real' && ready.hasHubble ? DETAIL : undefined)
   // A simulated Cilium has no Hubble, whose pods would crash for ever.

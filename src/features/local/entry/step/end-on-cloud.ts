@@ -10,7 +10,7 @@ import {
 import { useAccount } from '../../../../platform/aws/account.ts'
 import { jobFiles, states } from '../../../../platform/github/job-files.ts'
 import { type BackgroundProcess, isRunning, lastLinesOf } from '../../../../runtime/background-process.ts'
-import type { ActionDefinition, EndedStep, Kit } from '../../../../runtime/define-action.ts'
+import type { ActionDefinition, ActionIo, EndedStep } from '../../../../runtime/define-action.ts'
 import { JobFailure } from '../../../../runtime/errors.ts'
 import { waitFor } from '../../../../runtime/wait-for.ts'
 import { programOfCloud } from '../detached-cloud.ts'
@@ -27,11 +27,11 @@ const STOP_SECONDS = 90
  */
 export async function endOnCloud(
   post: NonNullable<ActionDefinition['post']>,
-  kit: Kit<string>,
+  io: ActionIo<string>,
   step: EndedStep,
 ): Promise<void> {
-  const [cloud, started] = [states.usedCloud.get(kit), states.startedCloud.get(kit)]
-  if (!cloud && !started) return post(kit, step)
+  const [cloud, started] = [states.usedCloud.get(io), states.startedCloud.get(io)]
+  if (!cloud && !started) return post(io, step)
   let hasFailed = true
   try {
     if (!cloud) return
@@ -40,15 +40,15 @@ export async function endOnCloud(
         code: 'local-cloud-ended',
       })
     useAccount(cloud.account)
-    await post(kit, step)
+    await post(io, step)
     // After a failed test on a healthy cluster, facts about the runner would only bury the cause.
-    hasFailed = !states.hasClusterStarted.get(kit) || jobFiles.clusterFailed.isSet(kit.env)
+    hasFailed = !states.hasClusterStarted.get(io) || jobFiles.clusterFailed.isSet(io.env)
   } finally {
     if (started) {
       const { launcher, startedAt, host } = started
-      if (hasFailed) await describeHost(launcher, kit)
-      else if (kit.env['INPUT_JOB-STATUS'] === 'failure') await reportDenials(startedAt, kit)
-      await stopCloud(launcher, host, kit)
+      if (hasFailed) await describeHost(launcher, io)
+      else if (io.env['INPUT_JOB-STATUS'] === 'failure') await reportDenials(startedAt, io)
+      await stopCloud(launcher, host, io)
     }
   }
 }
@@ -70,20 +70,24 @@ const HOST_FACTS = {
   'the end of the kernel log': `${KERNEL_LOG} | tail -n 40`,
 }
 
-async function describeHost(launcher: BackgroundProcess, kit: Kit): Promise<void> {
-  const log = kit.log.scoped('local-cloud')
+async function describeHost(launcher: BackgroundProcess, io: ActionIo): Promise<void> {
+  const log = io.log.scoped('local-cloud')
   log.info(`the end of the local cloud’s log:\n${lastLinesOf(launcher.log)}`)
   for (const [what, command] of Object.entries(HOST_FACTS))
     log.info(`${what}:\n${(await outputOf(command)) || '(can’t be read)'}`)
 }
 
-async function reportDenials(since: number, { log }: Kit<string>): Promise<void> {
+async function reportDenials(since: number, { log }: ActionIo<string>): Promise<void> {
   const denials = await outputOf(`${KERNEL_LOG} | grep 'apparmor="DENIED"' | tail -n 1000`)
   for (const line of describeDenials(denials, since)) log.warning(line)
 }
 
 /** The local cloud restores the host by itself, also after a kill. `clean` does so if its helper processes were killed too. */
-async function stopCloud(launcher: BackgroundProcess, host: unknown, { clock, log }: Kit): Promise<void> {
+async function stopCloud(
+  launcher: BackgroundProcess,
+  host: unknown,
+  { clock, log }: ActionIo,
+): Promise<void> {
   if (isRunning(launcher)) process.kill(launcher.pid, 'SIGTERM')
   try {
     await waitFor({

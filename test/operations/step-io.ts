@@ -1,16 +1,16 @@
 import { systemClock } from '../../src/runtime/clock.ts'
-import type { Kit } from '../../src/runtime/define-action.ts'
+import type { ActionIo } from '../../src/runtime/define-action.ts'
 import { createLog, formatEntry } from '../../src/runtime/log.ts'
 
 const RUN = { GITHUB_RUN_ID: '42', GITHUB_RUN_ATTEMPT: '1', GITHUB_REPOSITORY: 'acme/shop' }
 
-/** The kit of a step, with its outputs. The saved state is available to the post step. */
-export function stepKit(env: Record<string, string> = {}, { hasPostStep = true } = {}) {
+/** The ActionIo of a step, with its outputs. The saved state is available to the post step. */
+export function stepIo(env: Record<string, string> = {}, { hasPostStep = true } = {}) {
   const lines: string[] = []
   const summaries: string[] = []
   const outputs: Record<string, string> = {}
   const state = new Map<string, string>()
-  const kit: Kit = {
+  const io: ActionIo = {
     log: createLog(
       { write: (entry) => lines.push(`${entry.level} ${formatEntry(entry)}`), mask: () => {} },
       Date.now,
@@ -27,5 +27,5 @@ export function stepKit(env: Record<string, string> = {}, { hasPostStep = true }
     hasPostStep,
     tempDirectory: '',
   }
-  return { kit, lines, summaries, outputs, state }
+  return { io, lines, summaries, outputs, state }
 }
