@@ -6,7 +6,7 @@ import { renewBackups } from '../features/backups/phases/take-backup.ts'
 import { runTogether } from '../platform/nodes/run-together.ts'
 import { bootstrapBeside } from './bootstrap-first-server.ts'
 import { installCilium } from './install-cilium.ts'
-import { findSeed, joinAgents } from './join-agents.ts'
+import { findReadyServer, joinAgents } from './join-agents.ts'
 import { joinServers } from './join-servers.ts'
 import { uncordonNodes } from './nodes/drain-node.ts'
 import { describeEmptyVolumes, EMPTY_VOLUME_ADVICE, findEmptyVolumes } from './nodes/empty-volumes.ts'
@@ -34,20 +34,20 @@ export async function afterJoins(context: Context): Promise<void> {
 }
 
 /** A single server has just answered. While it installs its charts, it may be too slow for another probe. */
-const seedOf = async (context: Context, { servers }: ClusterNodes) =>
-  (servers.length === 1 && servers[0]) || findSeed(context, servers)
+const readyServerOf = async (context: Context, { servers }: ClusterNodes) =>
+  (servers.length === 1 && servers[0]) || findReadyServer(context, servers)
 
 /** A `scale` or `upgrade` that has stopped may have left a node cordoned. A new cluster has no stored settings, and no such node. */
 export async function endCordons(context: Context): Promise<void> {
   if (context.changes?.stored === undefined) return
-  await uncordonNodes(context, await seedOf(context, await context.nodes()))
+  await uncordonNodes(context, await readyServerOf(context, await context.nodes()))
 }
 
 /** A machine that replaces a lost one has its name, but not its volumes. The check `restore` says the same of a restored cluster. */
 async function warnAboutEmptyVolumes(context: Context): Promise<void> {
   if (context.changes?.stored === undefined) return
   const machines = await context.nodes()
-  const volumes = await findEmptyVolumes(context, machines, await seedOf(context, machines))
+  const volumes = await findEmptyVolumes(context, machines, await readyServerOf(context, machines))
   const text = describeEmptyVolumes(volumes)
   if (text) context.log.warning(volumes.found.length ? `${text}. ${EMPTY_VOLUME_ADVICE}` : text)
 }
@@ -76,9 +76,9 @@ async function startOthers(context: Context, first: ClusterNode): Promise<void> 
     (own) => installOn(own, [...servers, ...agents]),
     (own) => storePolicies(own, servers),
   ])
-  const entrance = { through: balancer?.joinAddress ?? first.privateIp, caHash }
+  const joinTarget = { through: balancer?.joinAddress ?? first.privateIp, caHash }
   await runTogether(context, [
-    (own) => (servers.length ? startServers(own, servers, entrance) : undefined),
-    (own) => (agents.length ? startAgents(own, agents, entrance) : undefined),
+    (own) => (servers.length ? startServers(own, servers, joinTarget) : undefined),
+    (own) => (agents.length ? startAgents(own, agents, joinTarget) : undefined),
   ])
 }

@@ -24,15 +24,15 @@ export const joinAgents: Phase = {
     if (!servers.length) throw noMachines(context.spec.clusterName)
     if (!agents.length) return context.log.info('the cluster has no agents', DETAIL)
     warnAboutTaints(context)
-    const seed = await findSeed(context, servers)
+    const readyServer = await findReadyServer(context, servers)
     const missing = await findUnregistered(context, agents, 0)
-    if (missing.length) await join(context, missing, seed)
+    if (missing.length) await join(context, missing, readyServer)
     else
       context.log.info(
         `${pluralizeAll(agents.length, 'agent')} ${isOrAre(agents.length)} already registered`,
         nodesAre('joined', agents),
       )
-    await labelAgents(context, agents, seed)
+    await labelAgents(context, agents, readyServer)
   },
 }
 
@@ -45,7 +45,10 @@ function warnAboutTaints({ spec, log }: Context): void {
 }
 
 /** A server whose API is ready. @throws UserError if there is none */
-export async function findSeed(context: Context, servers: readonly ClusterNode[]): Promise<ClusterNode> {
+export async function findReadyServer(
+  context: Context,
+  servers: readonly ClusterNode[],
+): Promise<ClusterNode> {
   const statuses = await probeServers(context, servers)
   const member = statuses.find(({ status }) => status.voter && !isDown(status))
   if (member) return member.node
@@ -55,16 +58,20 @@ export async function findSeed(context: Context, servers: readonly ClusterNode[]
   })
 }
 
-async function join(context: Context, missing: readonly AgentProbe[], seed: ClusterNode): Promise<void> {
+async function join(
+  context: Context,
+  missing: readonly AgentProbe[],
+  readyServer: ClusterNode,
+): Promise<void> {
   const { log } = context
   const agents = missing.map(({ node }) => node)
-  const through = (await context.balancer())?.joinAddress ?? seed.privateIp
+  const through = (await context.balancer())?.joinAddress ?? readyServer.privateIp
   const newMachines = missing.filter(isNewMachine).map(({ node }) => node.name)
   if (newMachines.length) assertLaunchable(context)
   const [caHash] = await runTogether(context, [
-    (own) => awaitCaHash(own, seed),
+    (own) => awaitCaHash(own, readyServer),
     (own) => installOn(own, agents),
-    (own) => deleteNodesByName(own, newMachines, seed),
+    (own) => deleteNodesByName(own, newMachines, readyServer),
   ])
   await startAgents(context, agents, { through, caHash })
   await awaitRegistered(context, agents)

@@ -31,7 +31,7 @@ import { installOn, storePolicies } from './nodes/install-on.ts'
 import { findLostMembers } from './nodes/lost-machines.ts'
 import { deleteNodesByName, mayRegister } from './nodes/nodes-by-name.ts'
 import { passToJoined } from './nodes/pass-to-joined.ts'
-import { awaitCaHash, type Entrance, startServers } from './nodes/start-joining.ts'
+import { awaitCaHash, type JoinTarget, startServers } from './nodes/start-joining.ts'
 
 /**
  * Joins the other servers through one that has joined, or the load balancer if that works already. All start together: RKE2 itself admits one
@@ -53,14 +53,14 @@ export const joinServers: Phase = {
     if ('error' in plan) throw new UserError(plan.error, { code: 'servers-cannot-join', hint: plan.hint })
     await restart(context, plan.start)
     const lost = await findLostMembers(context, plan.remove, { servers, states })
-    for (const member of lost) await removeStaleMember(context, plan.seed, member)
+    for (const member of lost) await removeStaleMember(context, plan.readyServer, member)
     if (plan.waves.length) {
       if (probed.some(({ empty }) => empty)) assertLaunchable(context)
       const [caHash] = await runTogether(context, [
-        (own) => awaitCaHash(own, plan.seed),
+        (own) => awaitCaHash(own, plan.readyServer),
         (own) => deleteFormerNodes(own, plan, { states, lost }),
       ])
-      const through = (await context.balancer())?.joinAddress ?? plan.seed.privateIp
+      const through = (await context.balancer())?.joinAddress ?? plan.readyServer.privateIp
       await joinWaves(context, plan.waves, { through, caHash })
     }
     await passToJoined(context)
@@ -139,43 +139,47 @@ async function restart(context: Context, down: readonly ClusterNode[]): Promise<
  */
 async function deleteFormerNodes(
   context: Context,
-  { seed, waves }: Extract<JoinPlan, { seed: ClusterNode }>,
+  { readyServer, waves }: Extract<JoinPlan, { readyServer: ClusterNode }>,
   { states, lost }: { states: readonly ProbedServer[]; lost: readonly EtcdMember[] },
 ): Promise<void> {
-  const members = states.find(({ node }) => node.instanceId === seed.instanceId)?.members ?? []
+  const members = states.find(({ node }) => node.instanceId === readyServer.instanceId)?.members ?? []
   const remaining = members
     .filter((member) => !lost.some(({ id }) => id === member.id))
     .map(({ name }) => nodeOfMember(name))
   const unused = states.filter((state) => state.empty && !state.mayRegister).map(({ node }) => node)
   const joining = waves.flat().filter((node) => unused.includes(node) && !remaining.includes(node.name))
-  if (joining.length) await deleteNodesByName(context, nodeNamesOf(joining), seed)
+  if (joining.length) await deleteNodesByName(context, nodeNamesOf(joining), readyServer)
 }
 
-async function removeStaleMember(context: Context, seed: ClusterNode, member: LostMember) {
+async function removeStaleMember(context: Context, readyServer: ClusterNode, member: LostMember) {
   const { runner, log } = context
   log.warning(
     `etcd member ${member.name || member.id} (${member.address}) has no machine with its data: removing it from etcd`,
   )
-  answersOf(await runner.run(removeLostMember(member), [seed]))
+  answersOf(await runner.run(removeLostMember(member), [readyServer]))
 }
 
 async function joinWaves(
   context: Context,
   waves: readonly (readonly ClusterNode[])[],
-  entrance: Entrance,
+  joinTarget: JoinTarget,
 ): Promise<void> {
   for (const [at, wave] of waves.entries()) {
     if (waves.length > 1)
       context.log.info(
         ...progressOf(nodeNamesOf(wave), waves.slice(0, at).flat().length, waves.flat().length),
       )
-    await joinWave(context, wave, entrance)
+    await joinWave(context, wave, joinTarget)
   }
 }
 
-async function joinWave(context: Context, wave: readonly ClusterNode[], entrance: Entrance): Promise<void> {
+async function joinWave(
+  context: Context,
+  wave: readonly ClusterNode[],
+  joinTarget: JoinTarget,
+): Promise<void> {
   await runTogether(context, [(own) => installOn(own, wave), (own) => storePolicies(own, wave)])
-  await startServers(context, wave, entrance)
+  await startServers(context, wave, joinTarget)
   await awaitVoters(context, wave)
 }
 

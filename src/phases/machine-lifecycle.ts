@@ -7,8 +7,8 @@ import { ec2Lifecycle } from './provision/ec2-lifecycle.ts'
 /** How machines enter and leave a cluster: the part of a `MachineSource` that needs phases. A check is missing if it would always pass. */
 export interface MachineLifecycle {
   provision(context: Context): Promise<void>
-  /** Ends a machine that is drained and has left etcd. @param seed a server that stays */
-  remove(context: Context, node: ClusterNode, permit: Permit, seed: ClusterNode): Promise<void>
+  /** Ends a machine that is drained and has left etcd. @param readyServer a server that stays */
+  remove(context: Context, node: ClusterNode, permit: Permit, readyServer: ClusterNode): Promise<void>
   /** What AWS would refuse only after these machines were drained: a sentence each, with its remedy. */
   removalObstacles?(context: Context, nodes: readonly ClusterNode[]): Promise<string[]>
   /** Why a machine can't be removed in its present state. */

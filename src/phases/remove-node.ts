@@ -29,22 +29,22 @@ interface NodeRemoval extends RemovalTerms {
 export async function removeNode(context: Context, node: ClusterNode, removal: NodeRemoval): Promise<void> {
   const { runner, log } = context
   const { staying, isUp } = removal
-  const [seed] = staying
-  if (!seed) throw new Error('no server would be left')
+  const [readyServer] = staying
+  if (!readyServer) throw new Error('no server would be left')
   const permit = await permitRemoval(context, node)
-  const lost = await vacateNode(context, node, { ...removal, seed })
+  const lost = await vacateNode(context, node, { ...removal, readyServer })
   await sourceOf(node).tag(context.aws, [node.instanceId], { [tagKeys.leaving]: 'true' })
   if (node.role === 'server') await ensureLivingServers(context, staying)
   await leaveBalancer(context, node, removal)
   // Only a quorum can say that a server is no member, so an earlier reading doesn't count.
   if (node.role === 'server') {
     if (isUp) await handOverLeadership(context, node, staying)
-    const [answer] = answersOf(await runner.run(permit.leaveEtcd(node.privateIp), [seed]))
+    const [answer] = answersOf(await runner.run(permit.leaveEtcd(node.privateIp), [readyServer]))
     if (answer?.left) log.info(`${node.name} has left etcd`)
   }
-  await lifecycleOf(node).remove(context, node, permit, seed)
+  await lifecycleOf(node).remove(context, node, permit, readyServer)
   // Until the machine has ended, a kubelet that restarts registers its Node again. If the run stops here, the next one deletes that by name.
-  await deleteNodesByName(context, [node.name], seed)
+  await deleteNodesByName(context, [node.name], readyServer)
   log.info(`${node.name} is removed`, nodesAre('deleted', [node]))
   if (lost.length)
     log.warning(

@@ -41,7 +41,7 @@ export interface CheckedPlan extends ScalePlan {
   /** Why machines can't leave now. */
   readonly faults: readonly string[]
   /** A healthy server that stays. */
-  readonly seed: ClusterNode | undefined
+  readonly readyServer: ClusterNode | undefined
   /** Only read if machines leave. */
   readonly placement: Placement
   /** What the user has to confirm. */
@@ -76,9 +76,9 @@ export async function planScale(context: Context): Promise<CheckedPlan> {
   const asked = health.find(({ healthy }) => healthy)?.node
   const plan = bySize.remove.length && asked ? planWith(await readPlacement(context, asked)) : bySize
   await allOf(plan.remove.slice(-1).map((node) => permitRemoval(context, node)))
-  const seed = health.find(({ node, healthy }) => healthy && !plan.remove.includes(node))?.node
+  const readyServer = health.find(({ node, healthy }) => healthy && !plan.remove.includes(node))?.node
   const [first] = plan.remove
-  if (!first) return { ...plan, seed, joining, faults: [], risks: [] }
+  if (!first) return { ...plan, readyServer, joining, faults: [], risks: [] }
   const obstacles = (await lifecycleOf(first).removalObstacles?.(context, plan.remove)) ?? []
   if (obstacles.length)
     throw new UserError(obstacles.join('\n'), {
@@ -89,7 +89,7 @@ export async function planScale(context: Context): Promise<CheckedPlan> {
     ...removalFaults(health, firstServer(plan.remove)),
     ...plan.remove.flatMap((node) => lifecycleOf(node).removalFault?.(node) ?? []),
   ]
-  return { ...plan, seed, joining, faults, risks: risksOf(context, plan) }
+  return { ...plan, readyServer, joining, faults, risks: risksOf(context, plan) }
 }
 
 /** New machines join first. A machine that has begun to leave was confirmed by an earlier run. */
@@ -149,20 +149,20 @@ async function leaderOf({ runner }: Context, health: readonly ServerHealth[]): P
 export const removeNodes = (terms: RemovalTerms): Phase => ({
   name: 'remove-nodes',
   async run(context) {
-    const { remove, faults, seed, risks } = await planScale(context)
+    const { remove, faults, readyServer, risks } = await planScale(context)
     assertRemovable(context, faults)
     assertConfirmed(risks, terms)
     await storeSize(context, remove)
     await removeAll(context, remove, terms)
-    if (seed) await tidyNodes(context, seed)
+    if (readyServer) await tidyNodes(context, readyServer)
     if (!remove.length) context.log.info('no machine needs to be removed')
   },
 })
 
 /** A run that was killed may have left the Node of a machine that it had terminated, or have drained one that stays now. */
-async function tidyNodes(context: Context, seed: ClusterNode): Promise<void> {
-  await deleteOrphanedNodes(context, seed)
-  await uncordonNodes(context, seed)
+async function tidyNodes(context: Context, readyServer: ClusterNode): Promise<void> {
+  await deleteOrphanedNodes(context, readyServer)
+  await uncordonNodes(context, readyServer)
 }
 
 /** Ends what an interrupted run has begun: a machine that was leaving can't simply stay. */

@@ -48,7 +48,7 @@ export type JoinPlan =
   | { error: string; hint: string }
   | {
       /** The server whose private address the others join through. */
-      seed: ClusterNode
+      readyServer: ClusterNode
       /** Members whose unit is stopped: they are started first, without changes. */
       start: readonly ClusterNode[]
       /** Members without a machine, or whose machine was reinstalled: they must be removed before a server can join. */
@@ -68,10 +68,10 @@ export function joinPlan(
   join: 'parallel' | 'serial',
 ): JoinPlan {
   const joined = states.filter((state) => state.member)
-  const seed = joined.find((state) => !state.down) ?? joined[0]
-  if (!seed) return errorWithoutSeed(states, stopped)
+  const readyServer = joined.find((state) => !state.down) ?? joined[0]
+  if (!readyServer) return errorWithoutReadyServer(states, stopped)
   const isVoter = ({ privateIp }: ClusterNode) =>
-    seed.members.some((member) => member.address === privateIp && !member.learner)
+    readyServer.members.some((member) => member.address === privateIp && !member.learner)
   const missing = states.filter((state) => !state.member)
   const isReturning = ({ node, empty }: ServerState) => isVoter(node) && !empty
   const returning = missing.filter(isReturning).map(({ node }) => node)
@@ -81,9 +81,9 @@ export function joinPlan(
   const machines = [...states.map((state) => state.node), ...stopped].map((node) => node.privateIp)
   const reinstalled = joining.filter(isVoter).map((node) => node.privateIp)
   return {
-    seed: seed.node,
+    readyServer: readyServer.node,
     start: joined.filter((state) => state.down).map((state) => state.node),
-    remove: seed.members.filter(
+    remove: readyServer.members.filter(
       ({ address }) => !machines.includes(address) || reinstalled.includes(address),
     ),
     // Existing voters return first: until then etcd is unhealthy and accepts no new members.
@@ -116,7 +116,7 @@ const withoutQuorum = (stopped: readonly ClusterNode[]) =>
     ? `Run ${step('provision-nodes')}, which starts stopped machines. Once a majority is running, etcd recovers by itself. If machines no longer exist, run ${step('recover')}, which continues without them.`
     : `No server is stopped. ${runRecoverHint()}`
 
-function errorWithoutSeed(states: readonly ServerState[], stopped: readonly ClusterNode[]): JoinPlan {
+function errorWithoutReadyServer(states: readonly ServerState[], stopped: readonly ClusterNode[]): JoinPlan {
   const members = Math.max(0, ...states.map((state) => state.members.length))
   if (members < 2)
     return {

@@ -122,7 +122,7 @@ async function planRepairs(context: Context): Promise<string[]> {
   if ('error' in plan) throw new UserError(plan.error, { code: 'servers-cannot-join' })
   const lost = await findLostMembers(context, plan.remove, { servers, states })
   const joining = (await findUnregistered(context, agents, 0)).map(({ node }) => node)
-  const [running] = answersOf(await context.runner.run(runningNodes(), [plan.seed]))
+  const [running] = answersOf(await context.runner.run(runningNodes(), [plan.readyServer]))
   const registered = running?.groups.flatMap(({ names }) => names) ?? []
   const deleted = agents.filter((agent) => !joining.includes(agent) && !registered.includes(agent.name))
   return [

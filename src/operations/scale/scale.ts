@@ -10,7 +10,7 @@ import { allNodes, type ClusterNode } from '../../decisions/state/nodes.ts'
 import { passOnImages } from '../../features/container-images/phases/load-images.ts'
 import { clusterPhases } from '../../phases/cluster.ts'
 import { installCilium } from '../../phases/install-cilium.ts'
-import { findSeed } from '../../phases/join-agents.ts'
+import { findReadyServer } from '../../phases/join-agents.ts'
 import { readSurvivingNodes } from '../../phases/known-clusters.ts'
 import { lifecycleFor } from '../../phases/machine-lifecycle.ts'
 import { probePlacement } from '../../phases/nodes/read-placement.ts'
@@ -63,15 +63,15 @@ export const scale: Operation<ScaleInputs, Plan & CheckedPlan> = {
   work(plan, inputs, { log, tempDirectory }) {
     if (plan.risks.length && !inputs.confirm) throw unconfirmed(plan, String(inputs.given['cluster-name']))
     const phases = [(context: Context) => scaleCluster(context, plan, inputs['drain-timeout'])]
-    if (plan.steps.length && !plan.seed)
+    if (plan.steps.length && !plan.readyServer)
       log.warning('no server is healthy, so the impact on users is not measured')
-    if (!plan.steps.length || !plan.seed) return { phases }
+    if (!plan.steps.length || !plan.readyServer) return { phases }
     const paths = { 'report-path': inputs['report-path'] ?? join(tempDirectory, 'scale-report.json') }
     const guard = guardPaths([...plan.remove, ...plan.joining])
     return {
       phases: [guard.before],
       checkChange: guard.after,
-      change: { name: 'scale', phases, writer: plan.seed, leaving: plan.remove, inputs, paths },
+      change: { name: 'scale', phases, writer: plan.readyServer, leaving: plan.remove, inputs, paths },
     }
   },
 }
@@ -109,12 +109,12 @@ async function awaitNewNodes(context: Context, { placement, remove, joining }: C
   const added = allNodes(machines)
     .map(({ name }) => name)
     .filter((name) => !isAmong(remove, name) && (isAmong(joining, name) || !isAmong(placement.nodes, name)))
-  const seed = await findSeed(context, machines.servers)
+  const readyServer = await findReadyServer(context, machines.servers)
   await awaitWithinTimeout(context, {
     what: 'the new nodes to accept pods',
     next: `Run ${step('verify-ha')} to find out why, then run ${thisStep()} again.`,
     probe: async (_, own) => {
-      const read = await probePlacement(own, seed, false)
+      const read = await probePlacement(own, readyServer, false)
       const starting = 'done' in read ? added.filter((name) => isStarting(nodeNamed(read.done, name))) : []
       return starting.length ? { notYet: formatNames(starting) } : read
     },

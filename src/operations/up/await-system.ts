@@ -33,8 +33,8 @@ const UNKNOWN: Components = { age: 0, quietSeconds: 0, troubles: [] }
  */
 export async function awaitSystemPods(context: Context, scope: 'dns' | 'all'): Promise<string[]> {
   const { log, runner, spec } = context
-  const seed = (await context.nodes()).servers.find(({ state }) => state === 'running')
-  if (!seed) return []
+  const readyServer = (await context.nodes()).servers.find(({ state }) => state === 'running')
+  if (!readyServer) return []
   const needsIngress = spec.expose.some((port) => INGRESS_PORTS.includes(port))
   const configured = configuredBy(spec)
   const ingress = needsIngress ? ' or ingress controller' : ''
@@ -51,8 +51,8 @@ export async function awaitSystemPods(context: Context, scope: 'dns' | 'all'): P
     probe: async (secondsLeft) => {
       const withinSeconds = secondsToProbe(secondsLeft, troubles)
       const script = awaitSystem({ scope, withinSeconds, needsIngress, configured })
-      const [outcome] = await runner.run(script, [seed])
-      const silent = { missing: [`a response from ${seed.name}`], crashes: [], components: UNKNOWN }
+      const [outcome] = await runner.run(script, [readyServer])
+      const silent = { missing: [`a response from ${readyServer.name}`], crashes: [], components: UNKNOWN }
       const { missing, crashes, components = UNKNOWN } = outcome?.ok ? outcome.answer : silent
       if (!missing.length) return { done: [] }
       const known = components.troubles.filter(({ state }) => state !== 'starting')

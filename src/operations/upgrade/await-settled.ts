@@ -13,9 +13,9 @@ import { formatNames, listNames } from '../../runtime/name-ranges.ts'
 import { step } from '../../runtime/next-step.ts'
 
 /** Options for `runOnServer`, with a timeout error that points to the logs. */
-const waitOf = ({ spec }: Context, what: string, seed: ClusterNode) => ({
+const waitOf = ({ spec }: Context, what: string, readyServer: ClusterNode) => ({
   what,
-  seed,
+  readyServer,
   timeoutError: (missing: string) =>
     new UserError(`after ${spec.timeout} s: ${missing}`, {
       code: 'timeout',
@@ -25,33 +25,33 @@ const waitOf = ({ spec }: Context, what: string, seed: ClusterNode) => ({
 
 /**
  * Waits until one restarted server, or some agents, run the version and are Ready. A server also has to be a voter whose API is ready.
- * @param seed a server whose API shows the nodes
+ * @param readyServer a server whose API shows the nodes
  * @throws UserError with the node's log as soon as RKE2 keeps failing, else after `timeout`
  */
 export async function awaitNodesReady(
   context: Context,
   nodes: readonly ClusterNode[],
-  { version, seed }: { version: string; seed: ClusterNode },
+  { version, readyServer }: { version: string; readyServer: ClusterNode },
 ): Promise<void> {
   const [first] = nodes
   await (first?.role === 'server' ? awaitJoined(context, first) : awaitRegistered(context, nodes))
   const names = nodeNamesOf(nodes)
   const script = (withinSeconds: number) => awaitRestarted({ names, version, withinSeconds })
-  await runOnServer(context, script, waitOf(context, listNames(names, 4), seed))
+  await runOnServer(context, script, waitOf(context, listNames(names, 4), readyServer))
 }
 
 /**
  * Waits until the next node may restart: every server is a healthy voter and target of the load balancer, no chart is being installed,
  * and Cilium runs on all nodes.
- * @param seed a server with the newest version, whose API is ready
+ * @param readyServer a server with the newest version, whose API is ready
  * @throws UserError that names what is missing after `timeout`
  */
-export async function awaitStable(context: Context, seed: ClusterNode): Promise<void> {
+export async function awaitStable(context: Context, readyServer: ClusterNode): Promise<void> {
   const { servers } = await context.nodes()
   await allOf(servers.map((server) => awaitJoined(context, server)))
   let probes = 0
   const script = (withinSeconds: number) => awaitSettled({ retries: probes++ === 0, withinSeconds })
-  await runOnServer(context, script, waitOf(context, 'charts and Cilium', seed))
+  await runOnServer(context, script, waitOf(context, 'charts and Cilium', readyServer))
   await awaitTargets(context)
 }
 

@@ -134,9 +134,9 @@ async function download(
 /** Upgrades the nodes of one step, and waits until the next one may follow. @throws UserError if a node does not come back */
 async function upgradeStep(context: Context, step: UpgradeStep, options: StepOptions): Promise<void> {
   const { servers } = await context.nodes()
-  const [seed] = servers
+  const [readyServer] = servers
   if ('server' in step) await upgradeServer(context, step.server, options)
-  else if (seed) await upgradeAgents(context, step, { ...options, seed })
+  else if (readyServer) await upgradeAgents(context, step, { ...options, readyServer })
   context.log.info(`${listNodes(nodesOf(step))}: RKE2 ${options.version}`, nodesAre('joined', nodesOf(step)))
 }
 
@@ -144,8 +144,8 @@ async function upgradeServer(context: Context, server: ClusterNode, options: Ste
   const workloads = await readWorkloads(context, server)
   // Somebody may have changed the file by hand.
   if (context.changes?.pending.includes('audit-policy')) await storePolicies(context, [server])
-  await restartNodes(context, [server], { ...options, seed: server })
-  await awaitWorkloads(context, workloads, { seed: server, after: `the restart of ${server.name}` })
+  await restartNodes(context, [server], { ...options, readyServer: server })
+  await awaitWorkloads(context, workloads, { readyServer: server, after: `the restart of ${server.name}` })
 }
 
 // Applications may need minutes to start elsewhere.
@@ -158,27 +158,27 @@ const DRAIN_SECONDS = 600
 async function upgradeAgents(
   context: Context,
   step: AgentStep,
-  options: StepOptions & { seed: ClusterNode },
+  options: StepOptions & { readyServer: ClusterNode },
 ): Promise<void> {
   const { agents } = step
-  const { cancelled, seed } = options
+  const { cancelled, readyServer } = options
   const names = listNodes(agents)
   const withinSeconds = options.drainSeconds ?? Math.min(DRAIN_SECONDS, context.spec.timeout)
   const cancellable = { ...context, signal: anySignal(context.signal, cancelled) }
-  const placement = await readPlacement(cancellable, seed)
+  const placement = await readPlacement(cancellable, readyServer)
   // Pods have moved since the plan was made.
   const undrained = step.undrained ?? whyNotDrain(placement, agents)
   try {
     if (undrained) context.log.info(`${names}: no drain, as ${undrained}`)
     else
       await runForEach(cancellable, agents, (agentContext, agent) =>
-        drainNode(agentContext, agent, { seed, withinSeconds, comesBack: true }),
+        drainNode(agentContext, agent, { readyServer, withinSeconds, comesBack: true }),
       )
     await restartNodes(context, agents, options)
   } finally {
-    await uncordonNodes(context, seed)
+    await uncordonNodes(context, readyServer)
   }
-  await awaitWorkloads(context, readyWorkloads(placement), { seed, after: `the restart of ${names}` })
+  await awaitWorkloads(context, readyWorkloads(placement), { readyServer, after: `the restart of ${names}` })
 }
 
 interface StepOptions {
@@ -196,13 +196,18 @@ interface StepOptions {
 /**
  * Restarts one server, or some agents, with a version and its settings, and waits until the next node may follow.
  * A server is out of the load balancer meanwhile.
- * @param seed a server whose API shows the nodes
+ * @param readyServer a server whose API shows the nodes
  * @throws UserError if a node does not come back; RolledBackError if it does with its former settings
  */
 async function restartNodes(
   context: Context,
   nodes: readonly ClusterNode[],
-  { version, serverVersions, config, seed }: Omit<StepOptions, 'cancelled'> & { seed: ClusterNode },
+  {
+    version,
+    serverVersions,
+    config,
+    readyServer,
+  }: Omit<StepOptions, 'cancelled'> & { readyServer: ClusterNode },
 ): Promise<void> {
   const { spec, runner, clock, log } = context
   const server = nodes.find((node) => node.role === 'server')
@@ -224,10 +229,12 @@ async function restartNodes(
       leaves: role === 'server' && servers.length > 1,
     })
     answersOf(await runner.run(script, nodes))
-    await withRollback(context, nodes, role, (bounded) => awaitNodesReady(bounded, nodes, { version, seed }))
+    await withRollback(context, nodes, role, (bounded) =>
+      awaitNodesReady(bounded, nodes, { version, readyServer }),
+    )
   }
   await (server ? withoutTraffic(context, server, restart) : restart())
   // The restart may have interrupted a chart, which needs another attempt.
   if (server) await protectCharts(context, [server], serverVersions)
-  await awaitStable(context, seed)
+  await awaitStable(context, readyServer)
 }

@@ -11,7 +11,7 @@ import { compareVersions } from '../../decisions/values/compare-versions.ts'
 import { checkSnapshotRights } from '../../features/backups/phases/check-snapshot-rights.ts'
 import { routeTailnet } from '../../features/own-machines/phases/join-tailnet.ts'
 import { returnToBalancer } from '../../phases/balancer/out-of-balancer.ts'
-import { findSeed } from '../../phases/join-agents.ts'
+import { findReadyServer } from '../../phases/join-agents.ts'
 import { readSurvivingNodes } from '../../phases/known-clusters.ts'
 import { uncordonNodes } from '../../phases/nodes/drain-node.ts'
 import { certificateNames, storePolicies } from '../../phases/nodes/install-on.ts'
@@ -63,7 +63,7 @@ export const upgradePlanner: Planner<UpgradeOptions, UpgradeRunPlan> = {
       upgrade,
       steps: steps.length ? all : [],
       notes: describeConfig(upgrade),
-      writer: await findSeed(context, nodes.servers),
+      writer: await findReadyServer(context, nodes.servers),
     }
   },
 }
@@ -180,7 +180,7 @@ async function planUpgrade(context: Context, inputs: UpgradeOptions): Promise<Up
   const plan = upgradePlan(
     running.map((one) => ({ ...one, restart: inputs.restart || hasNewSettings(one.node.role) })),
     version,
-    await readPlacement(context, await findSeed(context, (await context.nodes()).servers)),
+    await readPlacement(context, await findReadyServer(context, (await context.nodes()).servers)),
   )
   const config = configChanges(formers, spec, { from, to: version, names })
   const { withNginx } = await validateUpgrade(context, { running, version, config, plan })

@@ -15,7 +15,7 @@ import { secondsToProbe } from './probe-pace.ts'
 
 interface Drain {
   /** A server whose API is ready. */
-  readonly seed: ClusterNode
+  readonly readyServer: ClusterNode
   readonly withinSeconds: number
   /** Whether the caller uncordons the node in any case. */
   readonly comesBack?: boolean
@@ -31,7 +31,7 @@ interface Drain {
 export async function drainNode(
   context: Context,
   { name }: Pick<ClusterNode, 'name'>,
-  { seed, withinSeconds, comesBack = false, keepsOne = true }: Drain,
+  { readyServer, withinSeconds, comesBack = false, keepsOne = true }: Drain,
 ): Promise<boolean> {
   const { runner, log, clock } = context
   const order = String(clock.now())
@@ -45,7 +45,7 @@ export async function drainNode(
     next: '',
     probe: async (secondsLeft) => {
       const script = drainScript({ name, order, keepsOne, withinSeconds: secondsToProbe(secondsLeft) })
-      const [answer] = answersOf(await runner.run(script, [seed]))
+      const [answer] = answersOf(await runner.run(script, [readyServer]))
       for (const pod of answer?.unmanaged ?? []) unmanaged.add(pod)
       left = answer?.waiting ?? []
       return answer && !answer.missing
@@ -59,7 +59,7 @@ export async function drainNode(
           code: 'drain-timeout',
           hint: left.length
             ? `A blocked eviction waits for another replica to become ready. kubectl describe pod shows why that replica is not ready. If the pods only need more time, run ${thisStep()} again with ${settingOf('drain-timeout', `${Math.ceil(withinSeconds / 20)}m`)}.${comesBack ? '' : ` To use the node again instead: kubectl uncordon ${name}.`}`
-            : `Check the API server of ${seed.name}: journalctl -u rke2-server.`,
+            : `Check the API server of ${readyServer.name}: journalctl -u rke2-server.`,
         },
       ),
   })
@@ -69,11 +69,11 @@ export async function drainNode(
   return !gone && !notReady
 }
 
-/** Lets pods be scheduled again on those nodes that `drainNode` has cordoned, also in an earlier run. @param seed a server whose API is ready */
-export async function uncordonNodes(context: Context, seed: ClusterNode): Promise<void> {
+/** Lets pods be scheduled again on those nodes that `drainNode` has cordoned, also in an earlier run. @param readyServer a server whose API is ready */
+export async function uncordonNodes(context: Context, readyServer: ClusterNode): Promise<void> {
   const { uncordoned } = await runOnServer(context, uncordonScript, {
     what: 'the nodes to be uncordoned',
-    seed,
+    readyServer,
   })
   if (uncordoned.length) context.log.info(`uncordoned ${listNames(uncordoned, 4)}`)
 }

@@ -20,14 +20,14 @@ export interface EmptyVolumes {
 
 /**
  * The claims whose local volume has lost its data: after a restore, or the replacement of a machine, they are still bound.
- * @param seed a server whose API is ready
+ * @param readyServer a server whose API is ready
  */
 export async function findEmptyVolumes(
   context: Reader,
   machines: ClusterNodes,
-  seed: ClusterNode,
+  readyServer: ClusterNode,
 ): Promise<EmptyVolumes> {
-  const read = await probePlacement(context, seed, false)
+  const read = await probePlacement(context, readyServer, false)
   if (!('done' in read)) return { found: [], faults: [read.notYet] }
   const placement = { ...read.done, volumes: read.done.volumes.filter(({ claim }) => claim) }
   const names = [...placement.nodes, ...allNodes(machines)].map(({ name }) => name)

@@ -57,19 +57,19 @@ async function holderOf(
 
 /**
  * Deletes the Nodes of machines that EC2 no longer has: nobody else does, and Cilium would wait for them.
- * @param seed a server whose API is ready
+ * @param readyServer a server whose API is ready
  * @returns the Nodes that belong to no machine of the cluster and stay: they are not ours, or may still have a machine
  */
 export async function deleteOrphanedNodes(
   context: Context,
-  seed: ClusterNode,
+  readyServer: ClusterNode,
 ): Promise<readonly OtherNode[]> {
   const known = nodeNamesOf(allNodes(await context.nodes()))
-  const prefix = seed.vpcId ? `${seed.prefix ?? context.spec.clusterName}-` : ''
+  const prefix = readyServer.vpcId ? `${readyServer.prefix ?? context.spec.clusterName}-` : ''
   const script = () => otherNodes(prefix, known)
-  const { others } = await runOnServer(context, script, { what: 'list of Nodes', seed })
-  const orphaned = await findOrphaned(context, others, seed)
-  if (orphaned.length) await deleteNodesByName(context, nodeNamesOf(orphaned), seed)
+  const { others } = await runOnServer(context, script, { what: 'list of Nodes', readyServer })
+  const orphaned = await findOrphaned(context, others, readyServer)
+  if (orphaned.length) await deleteNodesByName(context, nodeNamesOf(orphaned), readyServer)
   return others.filter((node) => !orphaned.includes(node))
 }
 

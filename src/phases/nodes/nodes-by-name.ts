@@ -18,19 +18,19 @@ const ROLE_LABEL = 'node-role.kubernetes.io/worker=true'
 const LABELS_AT_ONCE = 100
 
 /**
- * Sets the role label of the agents' Nodes from the server `seed`: a kubelet may not label its own Node with a role. An agent whose Node was
+ * Sets the role label of the agents' Nodes from the server `readyServer`: a kubelet may not label its own Node with a role. An agent whose Node was
  * deleted, while its machine runs on, registers again.
  */
 export async function labelAgents(
   context: Context,
   agents: readonly ClusterNode[],
-  seed: ClusterNode,
+  readyServer: ClusterNode,
 ): Promise<void> {
   const label = async (nodes: readonly ClusterNode[]) => {
     const answers = await allOf(
       batches(nodeNamesOf(nodes), LABELS_AT_ONCE).map((names) => {
         const what = `role label of ${listNames(names, 4)}`
-        return runOnServer(context, () => labelNodes({ names, label: ROLE_LABEL }), { what, seed })
+        return runOnServer(context, () => labelNodes({ names, label: ROLE_LABEL }), { what, readyServer })
       }),
     )
     return answers.flatMap(({ absent }) => absent)
@@ -67,12 +67,12 @@ const MAX_NAMES = 500
 export async function deleteNodesByName(
   context: Context,
   nodeNames: readonly string[],
-  seed: ClusterNode,
+  readyServer: ClusterNode,
 ): Promise<void> {
   const done = await allOf(
     batches(nodeNames, MAX_NAMES).map((names) => {
       const what = `the old Nodes of ${listNames(names, 4)} to be deleted`
-      return runOnServer(context, () => deleteNodes(names), { what, seed })
+      return runOnServer(context, () => deleteNodes(names), { what, readyServer })
     }),
   )
   const deleted = done.flatMap((result) => result.deleted)
@@ -83,13 +83,13 @@ export async function deleteNodesByName(
 export function runOnServer<Answer extends { missing: string }>(
   context: Context,
   script: (withinSeconds: number) => Script<Answer>,
-  { seed, ...wait }: Pick<Wait<Answer>, 'what' | 'timeoutError'> & { seed: ClusterNode },
+  { readyServer, ...wait }: Pick<Wait<Answer>, 'what' | 'timeoutError'> & { readyServer: ClusterNode },
 ): Promise<Answer> {
   return awaitWithinTimeout(context, {
     ...wait,
-    next: `Check the API server of ${seed.name}: journalctl -u rke2-server.`,
+    next: `Check the API server of ${readyServer.name}: journalctl -u rke2-server.`,
     probe: async (secondsLeft, { runner }) => {
-      const [result] = answersOf(await runner.run(script(secondsToProbe(secondsLeft)), [seed]))
+      const [result] = answersOf(await runner.run(script(secondsToProbe(secondsLeft)), [readyServer]))
       return result && !result.missing ? { done: result } : { notYet: result?.missing ?? 'no answer' }
     },
   })

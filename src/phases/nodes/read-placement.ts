@@ -19,16 +19,16 @@ import { type Probe, waitFor } from '../../runtime/wait-for.ts'
 
 export type Reader = Pick<Context, 'runner' | 'clock' | 'log' | 'signal'>
 
-/** Asks the API of the server `seed` once. @param withPods false for nodes and volumes only */
+/** Asks the API of the server `readyServer` once. @param withPods false for nodes and volumes only */
 export async function probePlacement(
   { runner }: Reader,
-  seed: NodeAddress,
+  readyServer: NodeAddress,
   withPods = true,
 ): Promise<Probe<Placement>> {
   const id = randomUUID()
   const [file] = await readFileParts(
     (part, nodes) => runner.run(placementPart({ id, part, withPods }), nodes),
-    [seed],
+    [readyServer],
   )
   if (!file || file.fault) return { notYet: file?.fault ?? 'no answer' }
   try {
@@ -44,21 +44,21 @@ const READ_SECONDS = 60
 
 /**
  * Where the pods and volumes are now.
- * @param seed a server whose API is ready
+ * @param readyServer a server whose API is ready
  * @throws UserError if its API does not answer for a minute
  */
-export const readPlacement = (context: Reader, seed: NodeAddress): Promise<Placement> =>
+export const readPlacement = (context: Reader, readyServer: NodeAddress): Promise<Placement> =>
   waitFor({
     ...context,
     what: 'the list of pods and volumes',
     withinSeconds: READ_SECONDS,
-    next: `Check the API server of ${seed.name}: journalctl -u rke2-server.`,
-    probe: () => probePlacement(context, seed),
+    next: `Check the API server of ${readyServer.name}: journalctl -u rke2-server.`,
+    probe: () => probePlacement(context, readyServer),
   })
 
-/** The workloads that are ready now, for `awaitWorkloads`. @param seed a server whose API is ready */
-export const readWorkloads = async (context: Context, seed: ClusterNode): Promise<ReadyWorkloads> =>
-  readyWorkloads(await readPlacement(context, seed))
+/** The workloads that are ready now, for `awaitWorkloads`. @param readyServer a server whose API is ready */
+export const readWorkloads = async (context: Context, readyServer: ClusterNode): Promise<ReadyWorkloads> =>
+  readyWorkloads(await readPlacement(context, readyServer))
 
 /**
  * Waits until the workloads that were ready before are ready again.
@@ -69,12 +69,12 @@ export const readWorkloads = async (context: Context, seed: ClusterNode): Promis
 export function awaitWorkloads(
   context: Context,
   before: ReadyWorkloads,
-  { seed, after, advice = '' }: { seed: ClusterNode; after: string; advice?: string },
+  { readyServer, after, advice = '' }: { readyServer: ClusterNode; after: string; advice?: string },
 ): Promise<Placement> {
   return awaitWithinTimeout(context, {
     what: `the workloads that were ready before ${after}`,
     probe: async (_, own) => {
-      const read = await probePlacement(own, seed)
+      const read = await probePlacement(own, readyServer)
       const missing = 'done' in read ? missingWorkloads(before, read.done) : []
       return missing.length ? { notYet: shorten(missing, 10) } : read
     },

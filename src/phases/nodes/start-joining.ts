@@ -17,7 +17,7 @@ import { secretParameters, serverConfigText } from './install-on.ts'
 import { secondsToProbe } from './probe-pace.ts'
 
 /** How nodes join a cluster. */
-export interface Entrance {
+export interface JoinTarget {
   /** The address of a server, or of the load balancer. */
   readonly through: string
   /** The hash by which nodes recognize the cluster's CA. */
@@ -54,7 +54,7 @@ export function runStartScript<Answer>(
 export async function startServers(
   context: Context,
   servers: readonly ClusterNode[],
-  { through, caHash }: Entrance,
+  { through, caHash }: JoinTarget,
 ): Promise<void> {
   const { spec } = context
   const script = joinServer({
@@ -71,7 +71,7 @@ export async function startServers(
 export async function startAgents(
   context: Context,
   agents: readonly ClusterNode[],
-  { through, caHash }: Entrance,
+  { through, caHash }: JoinTarget,
 ): Promise<void> {
   const { spec } = context
   const secrets = await secretParameters(context, 'agent')

@@ -38,12 +38,12 @@ export function assertConfirmed(risks: readonly Risk[], { confirmed }: RemovalTe
 export async function vacateNode(
   context: Context,
   node: ClusterNode,
-  { seed, isUp, ...terms }: RemovalTerms & { seed: ClusterNode; isUp: boolean },
+  { readyServer, isUp, ...terms }: RemovalTerms & { readyServer: ClusterNode; isUp: boolean },
 ): Promise<string[]> {
   const { name } = node
-  const before = await readPlacement(context, seed)
+  const before = await readPlacement(context, readyServer)
   const drain = (keepsOne: boolean) =>
-    isUp && drainNode(context, node, { seed, keepsOne, withinSeconds: terms.drainSeconds })
+    isUp && drainNode(context, node, { readyServer, keepsOne, withinSeconds: terms.drainSeconds })
   // An earlier run has already checked the risks, and the node can't stay any more.
   if (node.leaving) {
     await drain(false)
@@ -58,7 +58,7 @@ export async function vacateNode(
   )
   const advice = `${name} is cordoned, but not removed. To use it again: kubectl uncordon ${name}.`
   const after = isDrained
-    ? await awaitWorkloads(context, expected, { seed, after: `the drain of ${name}`, advice })
+    ? await awaitWorkloads(context, expected, { readyServer, after: `the drain of ${name}`, advice })
     : before
   // A claim may have been bound just before the cordon.
   assertConfirmed(volumeRisks(after, [name]), terms)

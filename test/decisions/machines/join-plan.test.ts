@@ -45,14 +45,14 @@ const namesOf = (plan: ReturnType<typeof joinPlan>) =>
   'error' in plan
     ? plan.error
     : {
-        seed: plan.seed.name,
+        readyServer: plan.readyServer.name,
         remove: plan.remove.map(({ id }) => id),
         waves: plan.waves.map((wave) => wave.map(({ index }) => index)),
       }
 
 test('the others join the first server together', () => {
   const plan = joinPlan([up(1, [member(1)]), down(2), down(3)], [], 'parallel')
-  expect(namesOf(plan)).toEqual({ seed: 'a-server-1', remove: [], waves: [[2, 3]] })
+  expect(namesOf(plan)).toEqual({ readyServer: 'a-server-1', remove: [], waves: [[2, 3]] })
 })
 
 test('the others join one after another with join: serial', () => {
@@ -63,7 +63,7 @@ test('the others join one after another with join: serial', () => {
 test('servers can join through any member', () => {
   const both = [member(2), member(3)]
   const plan = joinPlan([down(1), up(2, both), up(3, both)], [], 'parallel')
-  expect(namesOf(plan)).toEqual({ seed: 'a-server-2', remove: [], waves: [[1]] })
+  expect(namesOf(plan)).toEqual({ readyServer: 'a-server-2', remove: [], waves: [[1]] })
 })
 
 test('no server can join before the first one', () => {
@@ -73,7 +73,7 @@ test('no server can join before the first one', () => {
 test('a member without a machine is removed first', () => {
   const members = [member(1), member(9, true)]
   expect(namesOf(joinPlan([up(1, members), down(2), down(3)], [], 'parallel'))).toEqual({
-    seed: 'a-server-1',
+    readyServer: 'a-server-1',
     remove: ['9'],
     waves: [[2, 3]],
   })
@@ -83,7 +83,7 @@ test('a member with a stopped unit is started first, and others join through it 
   const members = [member(1), member(2)]
   const [one, two, three] = [halted(1, members), halted(2, members), down(3)]
   const startOf = (plan: ReturnType<typeof joinPlan>) =>
-    'error' in plan ? plan.error : [plan.seed.index, plan.start.map(({ index }) => index)]
+    'error' in plan ? plan.error : [plan.readyServer.index, plan.start.map(({ index }) => index)]
   expect(startOf(joinPlan([one, up(2, members), three], [], 'parallel'))).toEqual([2, [1]])
   expect(startOf(joinPlan([one, two, three], [], 'parallel'))).toEqual([1, [1, 2]])
   // Neither joins again.
@@ -93,7 +93,7 @@ test('a member with a stopped unit is started first, and others join through it 
 test('the member of a stopped machine is not removed', () => {
   const members = [member(1), member(2), member(3)]
   const plan = joinPlan([up(1, members), up(2, members)], [stopped(3)], 'parallel')
-  expect(namesOf(plan)).toEqual({ seed: 'a-server-1', remove: [], waves: [] })
+  expect(namesOf(plan)).toEqual({ readyServer: 'a-server-1', remove: [], waves: [] })
 })
 
 test('no new server joins while a voter’s machine is stopped', () => {
@@ -129,7 +129,7 @@ test.each([
 test('a complete cluster needs no changes', () => {
   const members = [member(1), member(2), member(3)]
   const plan = joinPlan([up(1, members), up(2, members), up(3, members)], [], 'serial')
-  expect(namesOf(plan)).toEqual({ seed: 'a-server-1', remove: [], waves: [] })
+  expect(namesOf(plan)).toEqual({ readyServer: 'a-server-1', remove: [], waves: [] })
 })
 
 const server = (index: number, more: Partial<FirstServerState> = {}): FirstServerState => ({
@@ -203,7 +203,7 @@ test('a reinstalled server joins again, after its former member was removed', ()
   const members = [member(1), member(2), member(3)]
   const reinstalled = { ...down(3), empty: true }
   expect(namesOf(joinPlan([up(1, members), up(2, members), reinstalled], [], 'parallel'))).toEqual({
-    seed: 'a-server-1',
+    readyServer: 'a-server-1',
     remove: ['3'],
     waves: [[3]],
   })

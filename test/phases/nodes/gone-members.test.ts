@@ -80,16 +80,16 @@ test.each([
 test('a Node is only deleted if it has one of our names, and an address that no machine has', async () => {
   const { context, fleet } = await fakeCluster({ servers: 1, agents: 0, balancer: 'none' })
   await runPhases([provisionNodes, bootstrapFirstServer], context)
-  const [seed] = (await context.nodes()).servers
+  const [readyServer] = (await context.nodes()).servers
   const { nodes } = Object.values(fleet.datastores)[0]
   const staying = {
-    'pr-42-agent-1': { address: seed.privateIp },
+    'pr-42-agent-1': { address: readyServer.privateIp },
     'pr-42-agent-2': { address: '' },
     'pr-42-gpu-agent-1': { address: '172.31.9.8' },
   }
   Object.assign(nodes, staying, { 'pr-42-agent-3': { address: '172.31.9.9' } })
-  await deleteOrphanedNodes(context, seed)
-  expect(Object.keys(nodes)).toEqual([seed.name, ...Object.keys(staying)])
+  await deleteOrphanedNodes(context, readyServer)
+  expect(Object.keys(nodes)).toEqual([readyServer.name, ...Object.keys(staying)])
 })
 
 test.each([

@@ -26,15 +26,15 @@ export function planJoin(members: readonly Member[], self: EtcdMember): { peers:
 const PASSING = /too many learner members|unhealthy cluster|not enough started members/
 
 /**
- * Adds this server as a learner to the cluster of `seed`, and retries every `retryMs` while etcd can't accept another member.
+ * Adds this server as a learner to the cluster of `existing`, and retries every `retryMs` while etcd can't accept another member.
  * @throws EtcdError for any other error, FatalError when no member responds.
  */
-export async function joinEtcd(seed: Etcd, self: EtcdMember, retryMs: number): Promise<Peer[]> {
+export async function joinEtcd(existing: Etcd, self: EtcdMember, retryMs: number): Promise<Peer[]> {
   for (;;) {
     try {
-      const { peers, add } = planJoin(await seed.members(), self)
+      const { peers, add } = planJoin(await existing.members(), self)
       if (!add) return peers
-      await seed.addLearner(`https://${self.ip}:2380`)
+      await existing.addLearner(`https://${self.ip}:2380`)
       log.info(`Added learner ${self.name}=https://${self.ip}:2380 to etcd cluster`)
       return peers
     } catch (error) {

@@ -32,7 +32,9 @@ export async function startEtcd(
   const own: Peer = { name, peerUrl: `https://${config.nodeIp}:2380` }
   if (!hasEtcdData()) {
     const retryMs = options.scale(1, 250)
-    const peers = joining ? await joinEtcd(seedOf(joining, config.nodeName, self.name), self, retryMs) : [own]
+    const peers = joining
+      ? await joinEtcd(connectToMembers(joining, config.nodeName, self.name), self, retryMs)
+      : [own]
     const state = joining ? 'existing' : 'new'
     writeFileSync(file, etcdConfig(self, peers, state, etcdTiming(options.speed)), { mode: 0o600 })
   } else if (!readFileSync(file, 'utf8').includes(own.peerUrl))
@@ -45,7 +47,7 @@ export async function startEtcd(
 }
 
 /** The existing members, of which some may be down. @throws FatalError when another member already has this node's name. */
-function seedOf(members: DatabaseInfo['members'], nodeName: string, self: string): Etcd {
+function connectToMembers(members: DatabaseInfo['members'], nodeName: string, self: string): Etcd {
   const duplicate = members.find(
     ({ name }) => name !== self && name.replace(/-[0-9a-f]{8}$/, '') === nodeName,
   )
@@ -53,8 +55,8 @@ function seedOf(members: DatabaseInfo['members'], nodeName: string, self: string
     throw new FatalError(
       'Error: failed to join etcd cluster: duplicate node name found, please use a unique name for this node',
     )
-  const seeds = members.flatMap(({ clientURLs }) => clientURLs.slice(0, 1))
-  if (seeds.length === 0)
+  const clientUrls = members.flatMap(({ clientURLs }) => clientURLs.slice(0, 1))
+  if (clientUrls.length === 0)
     throw new FatalError('Error: failed to join etcd cluster: no member of the cluster has a client URL')
-  return connectEtcd(...seeds)
+  return connectEtcd(...clientUrls)
 }

@@ -31,15 +31,15 @@ export const restoreCheck = (isIsolated: boolean): Check => ({
     const servers = machines.servers.filter(({ state }) => state === 'running')
     const comparisons = answersOf(await runner.run(compareRestored(clock.now()), servers))
     const comparison = comparisons.find(Boolean)
-    const seed = servers[comparisons.findIndex(Boolean)]
-    if (!comparison || !seed)
+    const readyServer = servers[comparisons.findIndex(Boolean)]
+    if (!comparison || !readyServer)
       return skip('the server that restored the backup and holds its record is no longer running')
     const verdict = evaluateRestore(
       comparison,
       answersOf(await runner.run(digestObjects(comparison.revision), servers)),
     )
     if (!comparison.volumes) return verdict
-    return withVolumes(verdict, await findEmptyVolumes(context, machines, seed), isIsolated)
+    return withVolumes(verdict, await findEmptyVolumes(context, machines, readyServer), isIsolated)
   },
 })
 

@@ -45,9 +45,9 @@ import { restoreOne } from './restore-machines.ts'
 
 export const ownLifecycle: MachineLifecycle = {
   provision,
-  async remove(context, node, permit, seed) {
+  async remove(context, node, permit, readyServer) {
     // The Node goes first: once the machine is deregistered, a later run could not find it.
-    await deleteNodesByName(context, [node.name], seed)
+    await deleteNodesByName(context, [node.name], readyServer)
     await restoreOne(context, node, permit)
   },
   removalFault: ({ name, state }) =>
