@@ -14,12 +14,12 @@ interface Item {
  * objects of a case have the name of its namespace in theirs.
  * @param since the start of the case, in seconds since the epoch
  */
-export function isolate(scene: DiagnosisInput, own: string, since: number): DiagnosisInput {
+export function isolate(input: DiagnosisInput, own: string, since: number): DiagnosisInput {
   const isKept = (name: string) => name.includes(own) || name === 'kube-system' || name === 'default'
   const belongs = ({ kind, namespace, name = '', goneAt, lastAt, createdAt = Infinity }: Item) => {
     if (namespace === 'default' && (goneAt ?? lastAt ?? since) < since) return false
     if (namespace) return isKept(namespace)
-    return !kind || kind === 'Node' || name.includes(own) || createdAt < (scene.history?.since ?? 0)
+    return !kind || kind === 'Node' || name.includes(own) || createdAt < (input.history?.since ?? 0)
   }
   const filter = <Lists extends { namespaces: { name: string }[] }>(lists: Lists): Lists => ({
     ...lists,
@@ -31,9 +31,9 @@ export function isolate(scene: DiagnosisInput, own: string, since: number): Diag
     namespaces: lists.namespaces.filter(({ name }) => isKept(name)),
   })
   const hasOwner = ({ owner }: { owner: string }) => owner.includes(own)
-  const { history, links, drops, logs } = scene
+  const { history, links, drops, logs } = input
   return {
-    ...filter(scene),
+    ...filter(input),
     drops: drops.filter(
       ({ from, to, at }) => at >= since && `${from.namespace} ${to.namespace}`.includes(own),
     ),

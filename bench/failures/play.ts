@@ -22,7 +22,7 @@ interface Options {
 }
 
 const AT_ONCE = 6
-const READER = resolve('build/read-scene.mjs')
+const READER = resolve('build/read-diagnosis-input.mjs')
 
 /** Plays each case on a real RKE2, in a namespace of its own, and reads the first finding. */
 export async function playCases(options: Options) {
@@ -77,7 +77,7 @@ type Shell = Pick<Job, 'run' | 'directory'>
 
 export async function playAll(job: Shell, cases: [string, Case][], options: Options) {
   await build({
-    entryPoints: ['bench/failures/read-scene.ts'],
+    entryPoints: ['bench/failures/read-diagnosis-input.ts'],
     outfile: READER,
     bundle: true,
     platform: 'node',
@@ -95,14 +95,14 @@ export async function playAll(job: Shell, cases: [string, Case][], options: Opti
   const suffix = (await job.run('helm', 'version', '--short')).startsWith('v4') ? ' with Helm 4' : ''
   const isShared = cases.some(([, { namespace }]) => namespace === 'default')
   return mapConcurrently(cases, isShared ? 1 : AT_ONCE, async ([name, played]) => {
-    const { scene, output } = await play(job, name, played)
-    const { first, hasCause, problems } = reportWorkloads(scene, ['*'])
+    const { input, output } = await play(job, name, played)
+    const { first, hasCause, problems } = reportWorkloads(input, ['*'])
     const isRight = played.cause
       ? problems.length > 0 && played.cause.every((part) => first.includes(part))
       : !hasCause
     if (options.log || !isRight)
       console.error(`${isRight ? '✓' : '✗'} ${name}: ${first}\n  The job ended with: ${output}`)
-    if (options.record) record(`${name}${suffix}`, scene)
+    if (options.record) record(`${name}${suffix}`, input)
     return { isHealthy: !played.cause, isRight }
   })
 }
@@ -133,11 +133,11 @@ async function play(job: Shell, name: string, played: Case) {
   const output = await shell(
     `{ ${SET_UP}; } >log; timeout 220 bash steps.sh >log 2>&1; echo "exit code $?"; tail -n 1 log`,
   )
-  await job.run(process.execPath, READER, join(directory, 'scene.json'))
-  const scene = isolate(JSON.parse(readFileSync(join(directory, 'scene.json'), 'utf8')), namespace, since)
+  await job.run(process.execPath, READER, join(directory, 'input.json'))
+  const input = isolate(JSON.parse(readFileSync(join(directory, 'input.json'), 'utf8')), namespace, since)
   await shell(CLEAN_UP)
-  const text = JSON.stringify(scene).replaceAll(namespace, played.namespace ?? 'shop')
-  return { scene: JSON.parse(text), output: output.trim().replace('\n', ', ') }
+  const text = JSON.stringify(input).replaceAll(namespace, played.namespace ?? 'shop')
+  return { input: JSON.parse(text), output: output.trim().replace('\n', ', ') }
 }
 
 /** An archive of an image that has only this machine's busybox. */

@@ -10,5 +10,5 @@ const QUICK = { params: { [constants.BROTLI_PARAM_QUALITY]: 5 } }
 export const readRecorded = (): Record<string, DiagnosisInput> =>
   existsSync(FILE) ? JSON.parse(brotliDecompressSync(readFileSync(FILE)).toString()) : {}
 
-export const record = (name: string, scene: DiagnosisInput) =>
-  writeFileSync(FILE, brotliCompressSync(JSON.stringify({ ...readRecorded(), [name]: scene }), QUICK))
+export const record = (name: string, input: DiagnosisInput) =>
+  writeFileSync(FILE, brotliCompressSync(JSON.stringify({ ...readRecorded(), [name]: input }), QUICK))

@@ -43,11 +43,11 @@ const NO_POD = { namespace: '', labels: {} }
 const MAX_LINES = 5
 
 /** One problem for each pod and direction: from what Hubble has seen, and from the routes that the policies would not let through. */
-export function blockedProblems(scene: DiagnosisInput, routes: readonly Route[]): Problem[] {
+export function blockedProblems(input: DiagnosisInput, routes: readonly Route[]): Problem[] {
   const groups = new Map<string, BlockedTraffic[]>()
   for (const one of [
-    ...routes.flatMap((route) => blockedRoute(scene, route)),
-    ...scene.drops.flatMap((drop) => dropped(scene, drop)),
+    ...routes.flatMap((route) => blockedRoute(input, route)),
+    ...input.drops.flatMap((drop) => dropped(input, drop)),
   ]) {
     const key = `${one.connection.direction} ${one.pod}`
     groups.set(key, [...(groups.get(key) ?? []), one])
@@ -59,16 +59,16 @@ const portNamesOf = (pod: Pod | undefined, port: number) =>
   pod && portsOf(pod).flatMap(({ containerPort, name }) => (containerPort === port ? name : []))
 
 /** Hubble keeps only its last few thousand flows, and may be off. */
-function blockedRoute(scene: DiagnosisInput, route: Route): BlockedTraffic[] {
+function blockedRoute(input: DiagnosisInput, route: Route): BlockedTraffic[] {
   const { service, port: servicePort, client } = route
-  const pods = service ? podsOf(scene, service).filter(({ ready, hostNetwork }) => ready && !hostNetwork) : []
+  const pods = service ? podsOf(input, service).filter(({ ready, hostNetwork }) => ready && !hostNetwork) : []
   const [pod] = pods
   const port = pod && servicePort && targetOf(servicePort, pod)
   const peer = typeof client === 'string' ? NO_POD : client[0]
-  if (!pod || !port || !peer || !isComplete(scene, 'policies', 'namespaces')) return []
+  if (!pod || !port || !peer || !isComplete(input, 'policies', 'namespaces')) return []
   // A pod's own node always reaches it.
   const isOwnNode = (server: string) => nodesOf(pods).every((node) => node === server)
-  if (client === 'api' && scene.nodes.every(({ isServer, name }) => !isServer || isOwnNode(name))) return []
+  if (client === 'api' && input.nodes.every(({ isServer, name }) => !isServer || isOwnNode(name))) return []
   const connection: PodConnection = {
     direction: 'ingress',
     pod,
@@ -77,14 +77,14 @@ function blockedRoute(scene: DiagnosisInput, route: Route): BlockedTraffic[] {
     protocol: 'TCP',
     portNames: portNamesOf(pod, port),
   }
-  if (evaluatePolicies(scene, connection) !== 'denied') return []
+  if (evaluatePolicies(input, connection) !== 'denied') return []
   const from = typeof client === 'string' ? { api: API, world: WORLD }[client] : 'the ingress controller'
   return [
     {
       connection,
       pod: ownerOf(pod),
       peer: from,
-      policies: isolating(scene, pod, 'ingress'),
+      policies: isolating(input, pod, 'ingress'),
       route,
       isHarmful: true,
     },
@@ -94,14 +94,14 @@ function blockedRoute(scene: DiagnosisInput, route: Route): BlockedTraffic[] {
 const findPod = ({ pods }: DiagnosisInput, { namespace, pod: name }: Drop['from']) =>
   pods.find((pod) => pod.namespace === namespace && pod.replicas.some((one) => one.name === name))
 
-function dropped(scene: DiagnosisInput, drop: Drop): BlockedTraffic[] {
+function dropped(input: DiagnosisInput, drop: Drop): BlockedTraffic[] {
   const { direction, from, to, port, protocol, at, deniedBy } = drop
   const [pod, peer] = direction === 'ingress' ? [to, from] : [from, to]
-  const found = findPod(scene, pod)
+  const found = findPod(input, pod)
   // A new pod has no identity for a moment. RKE2's own pods retry until its policies are complete.
   const isPassing = [...from.entities, ...to.entities].some((entity) => /^(init|unknown)$/.test(entity))
   const isInternal = pod.namespace === SYSTEM && (!peer.namespace || peer.namespace === SYSTEM)
-  const createdAt = scene.namespaces.find(({ name }) => name === pod.namespace)?.createdAt ?? Infinity
+  const createdAt = input.namespaces.find(({ name }) => name === pod.namespace)?.createdAt ?? Infinity
   // The check `policies` causes drops on purpose.
   const isOfTest = pod.namespace.startsWith('rke2-action-test-')
   if (isPassing || isInternal || isOfTest || at < createdAt) return []
@@ -111,32 +111,32 @@ function dropped(scene: DiagnosisInput, drop: Drop): BlockedTraffic[] {
     peer,
     port,
     protocol,
-    portNames: portNamesOf(findPod(scene, to), port),
+    portNames: portNamesOf(findPod(input, to), port),
   }
   // The policies may have changed since, or Helm has deleted them together with the pod.
-  const policies = deniedBy.length ? deniedBy : isolating(scene, pod, direction)
-  const isOver = !deniedBy.length && policies.length > 0 && evaluatePolicies(scene, connection) === 'allowed'
+  const policies = deniedBy.length ? deniedBy : isolating(input, pod, direction)
+  const isOver = !deniedBy.length && policies.length > 0 && evaluatePolicies(input, connection) === 'allowed'
   if (
     isOver ||
-    (!policies.length && (found || scene.pods.some(({ namespace }) => namespace === pod.namespace)))
+    (!policies.length && (found || input.pods.some(({ namespace }) => namespace === pod.namespace)))
   )
     return []
   const name = found ? ownerOf(found) : `the deleted pod ${pod.namespace}/${pod.pod}`
-  const other = describePeer(scene, peer, port)
-  const isHarmful = suffers(scene, findPod(scene, from), other)
+  const other = describePeer(input, peer, port)
+  const isHarmful = suffers(input, findPod(input, from), other)
   return [{ connection, pod: name, peer: other, policies, isDenied: deniedBy.length > 0, isHarmful }]
 }
 
 /** Whether the client fails, and its log gives no other reason. Nobody means to keep a program from DNS. */
-function suffers(scene: DiagnosisInput, client: Pod | undefined, peer: string): boolean {
+function suffers(input: DiagnosisInput, client: Pod | undefined, peer: string): boolean {
   if (!client) return false
   if (peer === DNS && client.ready) return true
-  const errors = errorsIn(logsOf(scene, client))
-  return isHarmed(scene, client) && (!errors.length || errors.slice(-2).some(isAboutNetwork))
+  const errors = errorsIn(logsOf(input, client))
+  return isHarmed(input, client) && (!errors.length || errors.slice(-2).some(isAboutNetwork))
 }
 
-function describePeer(scene: DiagnosisInput, peer: Drop['from'], port: number): string {
-  const pod = findPod(scene, peer)
+function describePeer(input: DiagnosisInput, peer: Drop['from'], port: number): string {
+  const pod = findPod(input, peer)
   if (peer.labels['k8s-app'] === 'kube-dns') return DNS
   if (pod) return isIngressController(pod) ? 'the ingress controller' : ownerOf(pod)
   if (peer.pod) return `the deleted pod ${peer.namespace}/${peer.pod}`

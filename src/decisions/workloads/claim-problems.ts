@@ -12,17 +12,17 @@ const PATIENCE_SECONDS = 25
 const UNUSED = ['no pod mounts it', 'It is bound only when a pod mounts it, and helm --wait waits for that.']
 
 /** Claims that are not bound, with the pods that wait for them. */
-export const claimProblems = (scene: DiagnosisInput): Problem[] =>
-  scene.claims.flatMap((claim): Problem[] => {
+export const claimProblems = (input: DiagnosisInput): Problem[] =>
+  input.claims.flatMap((claim): Problem[] => {
     const { phase, namespace, name } = claim
     if (phase === 'Bound') return []
-    const users = scene.pods.filter((pod) => pod.namespace === namespace && pod.claims.includes(name))
-    const [why, ...details] = explainClaim(scene, claim) ?? (users.length ? [] : UNUSED)
+    const users = input.pods.filter((pod) => pod.namespace === namespace && pod.claims.includes(name))
+    const [why, ...details] = explainClaim(input, claim) ?? (users.length ? [] : UNUSED)
     if (why === undefined) return []
     return [
       {
         kind: users.length ? 'cannot-start' : 'symptom',
-        standing: users.length || findFailedRelease(scene, namespace) ? 'cause' : 'suspect',
+        standing: users.length || findFailedRelease(input, namespace) ? 'cause' : 'suspect',
         about: [{ ...claim, kind: 'PersistentVolumeClaim' }, ...users.map(subjectOf)],
         title: `PersistentVolumeClaim ${pathOf(claim)} is ${phase}${why && ` (${why})`}`,
         details: [...details, users.length ? `Waiting for it: ${listNames(users.map(ownerOf))}.` : ''],
@@ -31,22 +31,22 @@ export const claimProblems = (scene: DiagnosisInput): Problem[] =>
   })
 
 /** Why a claim is not bound, in a few words, and then the details. Undefined if nothing is wrong with it. */
-export function explainClaim(scene: DiagnosisInput, claim: Claim): string[] | undefined {
+export function explainClaim(input: DiagnosisInput, claim: Claim): string[] | undefined {
   if (claim.phase === 'Bound') return undefined
-  const events = eventsOf(scene, claim)
+  const events = eventsOf(input, claim)
   const warning = shortenMessage(events.find(({ isWarning }) => isWarning)?.message ?? '')
-  const lacksClass = isComplete(scene, 'storageClasses') && !scene.storageClasses.includes(claim.className)
+  const lacksClass = isComplete(input, 'storageClasses') && !input.storageClasses.includes(claim.className)
   const waiting = events.find(({ reason }) => reason === 'ExternalProvisioning')
-  const mismatch = waiting ? undefined : explainVolumes(scene, claim, lacksClass)
+  const mismatch = waiting ? undefined : explainVolumes(input, claim, lacksClass)
   if (mismatch) return mismatch
   if (lacksClass)
     return [
       `no StorageClass ${claim.className || 'is set'}`,
-      chooseClass('spec.storageClassName', scene.storageClasses, 'a storage provisioner'),
+      chooseClass('spec.storageClassName', input.storageClasses, 'a storage provisioner'),
     ]
   const next = 'Set accessModes: [ReadWriteOnce]. Pods on one node can share such a volume.'
   if (warning) return ['', warning, /ReadWriteOnce|access mode/i.test(warning) ? next : '']
-  const isOverdue = waiting && scene.now - waiting.firstAt > PATIENCE_SECONDS
+  const isOverdue = waiting && input.now - waiting.firstAt > PATIENCE_SECONDS
   return isOverdue ? ['', shortenMessage(waiting.message)] : undefined
 }
 

@@ -28,13 +28,13 @@ const RECENT_SECONDS = 60
 const START_SECONDS = 5
 
 /** Undefined if the pod works, has done its work, or is on its way out. */
-export function explainPod(scene: DiagnosisInput, pod: Pod): PodProblem | undefined {
+export function explainPod(input: DiagnosisInput, pod: Pod): PodProblem | undefined {
   if (pod.deletedAt || pod.phase === 'Succeeded') return undefined
-  if (pod.reason === 'Unschedulable') return unschedulable(scene, pod)
+  if (pod.reason === 'Unschedulable') return unschedulable(input, pod)
   if (pod.reason === 'SchedulingGated') return gated('scheduling', pod)
   if (pod.reason) return cannotStart(`does not run (${pod.reason})`, pod.message)
   const troubles = pod.containers.flatMap(
-    (container) => explainContainer(scene, pod, withLastEnd(scene, pod, container)) ?? [],
+    (container) => explainContainer(input, pod, withLastEnd(input, pod, container)) ?? [],
   )
   const current = troubles.filter(({ standing }) => standing !== 'earlier')
   const definite = current.find(({ state }) => state !== 'waits') ?? current[0]
@@ -42,7 +42,7 @@ export function explainPod(scene: DiagnosisInput, pod: Pod): PodProblem | undefi
   if (pod.gates.length && pod.containers.every(({ ready }) => ready)) return gated('readiness', pod)
   // A Job's pod is not ready once one of its containers is done.
   const isFinishing = pod.containers.some(({ isInit, state }) => !isInit && state === 'terminated')
-  return isFinishing && pod.owner.kind === 'Job' ? undefined : notStarted(scene, pod)
+  return isFinishing && pod.owner.kind === 'Job' ? undefined : notStarted(input, pod)
 }
 
 /** A pod's status loses the last end of a container when the kubelet collects that container as garbage. */
@@ -94,29 +94,29 @@ function unschedulable({ nodes, pods, claims }: DiagnosisInput, pod: Pod): PodPr
 }
 
 /** Only an event says why the kubelet can't create a pod's sandbox, or mount its volumes. */
-function notStarted(scene: DiagnosisInput, pod: Pod): PodProblem {
-  const events = pod.phase === 'Pending' ? eventsOf(scene, pod) : []
+function notStarted(input: DiagnosisInput, pod: Pod): PodProblem {
+  const events = pod.phase === 'Pending' ? eventsOf(input, pod) : []
   const warning = events.find(({ isWarning, reason }) => isWarning && reason !== 'FailedScheduling')
   if (warning) return cannotStart(`can’t start (${warning.reason})`, warning.message)
-  if (!pod.replicas[0]?.node && !pod.claims.length && scene.now - pod.createdAt > START_SECONDS)
+  if (!pod.replicas[0]?.node && !pod.claims.length && input.now - pod.createdAt > START_SECONDS)
     return cannotStart('has not been seen by a scheduler', '', 'Check its schedulerName.')
   const next = 'Wait for it before the tests, with helm --wait or kubectl rollout status.'
   const probes =
     'Its containers run, and no probe has failed. Compare initialDelaySeconds with the job’s timeout.'
   const details =
-    pod.phase === 'Running' ? [probes, ...quoteLogs(scene, pod)] : [events[0]?.message ?? '', next]
+    pod.phase === 'Running' ? [probes, ...quoteLogs(input, pod)] : [events[0]?.message ?? '', next]
   return { state: 'starting', what: 'is still starting', details }
 }
 
 /** A container may fail because of what another one of its pod has failed to do. */
-const quoteSidecars = (scene: DiagnosisInput, pod: Pod, failing: string): string[] =>
+const quoteSidecars = (input: DiagnosisInput, pod: Pod, failing: string): string[] =>
   pod.containers.flatMap(({ name }) =>
-    name === failing ? [] : quote(`From the log of ${name}:`, errorsIn(logsOf(scene, pod, name))),
+    name === failing ? [] : quote(`From the log of ${name}:`, errorsIn(logsOf(input, pod, name))),
   )
 
-function explainContainer(scene: DiagnosisInput, pod: Pod, container: Container): PodProblem | undefined {
+function explainContainer(input: DiagnosisInput, pod: Pod, container: Container): PodProblem | undefined {
   const { name, image, reason, message, state, ready, isInit } = container
-  const events = eventsOf(scene, pod)
+  const events = eventsOf(input, pod)
   if (reason === 'InvalidImageName') return cannotStart(`has the invalid image name ${image}`, message, '')
   if (/^(ErrImage|ImagePull)/.test(reason))
     return cannotStart(
@@ -125,25 +125,25 @@ function explainContainer(scene: DiagnosisInput, pod: Pod, container: Container)
         events.find((event) => event.message.startsWith(`Failed to pull image "${image}"`))?.message ??
           message,
       ),
-      imageAdvice(image, scene.loadedImages),
+      imageAdvice(image, input.loadedImages),
     )
   if (/^CreateContainer/.test(reason)) return cannotStart(`can’t create the container ${name}`, message)
-  const crash = explainEnd(scene, pod, container)
+  const crash = explainEnd(input, pod, container)
   if (crash && !ready && crash.standing === 'earlier')
-    return explainContainer(scene, pod, { ...container, end: undefined })
+    return explainContainer(input, pod, { ...container, end: undefined })
   if (crash || ready || state !== 'running') return crash
   if (isInit)
     return {
       state: 'waits',
       what: `waits in the init container ${name}`,
-      details: quoteLogs(scene, pod, name),
+      details: quoteLogs(input, pod, name),
     }
   const probe = events.find((event) => event.reason === 'Unhealthy')
   if (!probe) return undefined
   const details = [
     shortenMessage(probe.message),
-    ...quoteLogs(scene, pod, name),
-    ...quoteSidecars(scene, pod, name),
+    ...quoteLogs(input, pod, name),
+    ...quoteSidecars(input, pod, name),
   ]
   return { state: 'waits', what: `is not ready: a probe of the container ${name} fails`, details }
 }
@@ -151,21 +151,21 @@ function explainContainer(scene: DiagnosisInput, pod: Pod, container: Container)
 /** containerd wraps the registry's answer in several errors that each repeat the image's name. */
 const pullError = (message: string): string => message.replace(/^.*failed to resolve \w+ "[^"]*": /, '')
 
-function explainEnd(scene: DiagnosisInput, pod: Pod, container: Container): PodProblem | undefined {
+function explainEnd(input: DiagnosisInput, pod: Pod, container: Container): PodProblem | undefined {
   const { name, end, restarts, memoryLimit, isInit, state } = container
   if (!end || (isInit && state === 'terminated' && !end.exitCode)) return undefined
-  const standing = state === 'running' ? judgeRestart(scene, container, end) : 'cause'
-  const words = [...quoteLogs(scene, pod, name), ...quoteSidecars(scene, pod, name)]
+  const standing = state === 'running' ? judgeRestart(input, container, end) : 'cause'
+  const words = [...quoteLogs(input, pod, name), ...quoteSidecars(input, pod, name)]
   if (end.reason === 'OOMKilled') return { ...outOfMemory(name, memoryLimit, words), standing }
   if (end.reason === 'StartError')
     return { ...cannotStart(`can’t start the container ${name}`, end.message), standing }
-  const killed = explainKill(eventsOf(scene, pod), name)
+  const killed = explainKill(eventsOf(input, pod), name)
   if (killed) return { ...killed, details: [...killed.details, ...words], standing }
   // Other containers of a Job's pod may have done their work. A node's restart ends all containers with Unknown.
   const isDone = !end.exitCode && (!restarts || pod.owner.kind === 'Job')
   if (isDone || (end.reason === 'Unknown' && state === 'running')) return undefined
   const crash = crashed(container, end, standing, words)
-  return { ...crash, details: [...crash.details, suspectPolicies(scene, pod)] }
+  return { ...crash, details: [...crash.details, suspectPolicies(input, pod)] }
 }
 
 const crashed = (
@@ -198,8 +198,8 @@ function judgeRestart({ now }: DiagnosisInput, container: Container, end: End): 
 }
 
 /** Only Hubble knows whether they are to blame. */
-function suspectPolicies(scene: DiagnosisInput, pod: Pod): string {
-  const policies = isComplete(scene, 'drops') ? [] : isolating(scene, pod, 'egress')
+function suspectPolicies(input: DiagnosisInput, pod: Pod): string {
+  const policies = isComplete(input, 'drops') ? [] : isolating(input, pod, 'egress')
   const names = listNames(policies.map(titleOf))
   return names && `Its connections are restricted by ${names}. Hubble could not be asked what was dropped.`
 }

@@ -6,12 +6,12 @@ import type { DiagnosisInput, Problem } from './problem.ts'
 import { isComplete } from './snapshot.ts'
 
 /** The ports of `expose` on which nothing listens. A Service behind one is followed with the other routes. */
-export function exposedProblems(scene: DiagnosisInput): Problem[] {
-  if (!isComplete(scene, 'pods', 'services')) return []
-  return scene.exposed.flatMap(({ port, nodes, isHealthy }) => {
-    if (isHealthy || scene.services.some(({ ports }) => ports.some(({ nodePort }) => nodePort === port)))
+export function exposedProblems(input: DiagnosisInput): Problem[] {
+  if (!isComplete(input, 'pods', 'services')) return []
+  return input.exposed.flatMap(({ port, nodes, isHealthy }) => {
+    if (isHealthy || input.services.some(({ ports }) => ports.some(({ nodePort }) => nodePort === port)))
       return []
-    const pods = scene.pods.filter(
+    const pods = input.pods.filter(
       (pod) => isActive(pod) && portsOf(pod).some(({ hostPort }) => hostPort === port),
     )
     const running = nodesOf(pods)
@@ -21,7 +21,7 @@ export function exposedProblems(scene: DiagnosisInput): Problem[] {
       (pod) =>
         `${ownerOf(pod)} has that hostPort on ${listNames(running)}. Run it on ${listNames(nodes)} instead.`,
     )
-    const hint = elsewhere[0] ?? serviceAdvice(scene, port)
+    const hint = elsewhere[0] ?? serviceAdvice(input, port)
     return {
       kind: hint ? 'route' : 'exposed',
       standing: hint ? 'cause' : 'suspect',

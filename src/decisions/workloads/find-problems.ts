@@ -16,9 +16,9 @@ import { statusProblems } from './status-problems.ts'
 import { withWarnings } from './warning-problems.ts'
 
 /** Everything that is or was wrong: causes, then suspects, then trouble that has passed, and each once. */
-export function findProblems(scene: DiagnosisInput): Problem[] {
-  const present = explain(scene)
-  const past = explainDeleted(scene, present)
+export function findProblems(input: DiagnosisInput): Problem[] {
+  const present = explain(input)
+  const past = explainDeleted(input, present)
   // What a release has waited for says more than the release.
   const all = sortProblems([
     ...present.filter((problem) => problem.kind !== 'release' || !isExplained(problem, past)),
@@ -36,13 +36,13 @@ export function findProblems(scene: DiagnosisInput): Problem[] {
 
 /** What objects state is kept in their own words, unless a rule explains it. */
 function explain(given: DiagnosisInput): Problem[] {
-  const scene = withObservedHosts(given)
-  const stated = [...statusProblems(scene), ...rolloutProblems(scene)]
-  const explained = applyRules(scene)
+  const input = withObservedHosts(given)
+  const stated = [...statusProblems(input), ...rolloutProblems(input)]
+  const explained = applyRules(input)
   const unexplained = stated.filter((problem) => !isExplained(problem, explained))
   const all = [
-    ...withReleases(scene, withWarnings(scene, [...explained, ...unexplained])),
-    ...logProblems(scene),
+    ...withReleases(input, withWarnings(input, [...explained, ...unexplained])),
+    ...logProblems(input),
   ]
   return all.map((problem) =>
     problem.standing === 'cause' && isVague(problem) ? withSuspect(problem, all) : problem,
@@ -66,18 +66,18 @@ function withSuspect(symptom: Problem, all: readonly Problem[]): Problem {
   }
 }
 
-function applyRules(scene: DiagnosisInput): Problem[] {
-  const routes = routesOf(scene)
+function applyRules(input: DiagnosisInput): Problem[] {
+  const routes = routesOf(input)
   return [
-    ...verdictProblems(scene),
-    ...nodeProblems(scene),
-    ...refusalProblems(scene),
-    ...claimProblems(scene),
-    ...podProblems(scene),
-    ...blockedProblems(scene, routes),
-    ...routeProblems(scene, routes),
-    ...addressProblems(scene),
-    ...exposedProblems(scene),
+    ...verdictProblems(input),
+    ...nodeProblems(input),
+    ...refusalProblems(input),
+    ...claimProblems(input),
+    ...podProblems(input),
+    ...blockedProblems(input, routes),
+    ...routeProblems(input, routes),
+    ...addressProblems(input),
+    ...exposedProblems(input),
   ]
 }
 
@@ -88,9 +88,9 @@ const isExplained = ({ about: [subject], standing }: Problem, others: readonly P
       other.about.some((object) => subject && titleOf(object) === titleOf(subject)),
   )
 
-function explainDeleted(scene: DiagnosisInput, present: readonly Problem[]): Problem[] {
+function explainDeleted(input: DiagnosisInput, present: readonly Problem[]): Problem[] {
   const known = new Set(present.map(({ standing, title }) => `${standing} ${title}`))
-  return rewind(scene).flatMap(({ namespace, scene: past, standing, note }) =>
+  return rewind(input).flatMap(({ namespace, input: past, standing, note }) =>
     explain(past)
       .filter((problem) => problem.about[0]?.namespace === namespace)
       .filter((problem) => !known.has(`${problem.standing} ${problem.title}`))
@@ -101,7 +101,7 @@ function explainDeleted(scene: DiagnosisInput, present: readonly Problem[]): Pro
       .map((problem) => ({
         ...problem,
         standing: weaker(problem.standing, standing),
-        details: [...problem.details, exists(scene, problem) ? '' : note],
+        details: [...problem.details, exists(input, problem) ? '' : note],
       })),
   )
 }

@@ -85,14 +85,14 @@ export function errorsIn(logs: readonly PodLog[]): string[] {
 }
 
 /** The errors of a pod that works, unless its log goes on to say that they are over. */
-export function lastingErrors(scene: DiagnosisInput, pod: Pod): string[] {
+export function lastingErrors(input: DiagnosisInput, pod: Pod): string[] {
   const isOver = (log: PodLog) => {
     const lines = parseLog(log)
     const end = lines.findLastIndex((line) => line.isError) + 1
     const before = new Set(lines.slice(0, end).map(({ shape }) => shape))
     return lines.slice(end).some(({ text, shape }) => RECOVERY.test(text) && !before.has(shape))
   }
-  return errorsIn(logsOf(scene, pod).filter((log) => !log.previous && !isOver(log)))
+  return errorsIn(logsOf(input, pod).filter((log) => !log.previous && !isOver(log)))
 }
 
 /** The prefix keeps a line from being taken for ours, or for a command to the runner. */
@@ -107,10 +107,10 @@ export function askForLogs({ history }: DiagnosisInput, namespace: string): stri
 }
 
 /** What a person would pick from the logs of a failing pod: its errors, and how it ends. */
-export function quoteLogs(scene: DiagnosisInput, pod: Pod, container?: string): string[] {
-  const logs = logsOf(scene, pod, container)
-  const isAsked = scene.logsOf?.some((name) => name === '*' || name === pod.namespace)
-  if (!logs.length) return isAsked ? [] : [`For its log, set ${askForLogs(scene, pod.namespace)}.`]
+export function quoteLogs(input: DiagnosisInput, pod: Pod, container?: string): string[] {
+  const logs = logsOf(input, pod, container)
+  const isAsked = input.logsOf?.some((name) => name === '*' || name === pod.namespace)
+  if (!logs.length) return isAsked ? [] : [`For its log, set ${askForLogs(input, pod.namespace)}.`]
   const errors = errorsIn(logs)
   const lines = distinct(linesOf(logs))
   // A program may explain itself without any of the usual words.

@@ -22,15 +22,15 @@ const works = (pod: Pod) =>
   (pod.ready || pod.phase === 'Succeeded') && !pod.deletedAt && !isPartOfRke2(subjectOf(pod))
 
 /** Errors in the logs of pods that work. Healthy programs log errors too, so these are only suspects. */
-export const logProblems = (scene: DiagnosisInput): Problem[] => [
-  ...ingressProblems(scene),
-  ...scene.pods
+export const logProblems = (input: DiagnosisInput): Problem[] => [
+  ...ingressProblems(input),
+  ...input.pods
     .filter(works)
     .flatMap((pod): Problem[] => {
-      const errors = lastingErrors(scene, pod)
+      const errors = lastingErrors(input, pod)
       if (!errors.length) return []
-      const quotedLogs = [pod, ...peersOf(scene, pod)]
-        .flatMap((one) => lastingErrors(scene, one))
+      const quotedLogs = [pod, ...peersOf(input, pod)]
+        .flatMap((one) => lastingErrors(input, one))
         .map(quoteLine)
       return [
         {
@@ -39,7 +39,7 @@ export const logProblems = (scene: DiagnosisInput): Problem[] => [
           standing: 'suspect',
           about: [subjectOf(pod)],
           title: `${ownerOf(pod)} ${pod.ready ? 'is ready, but logs' : 'has succeeded, but logged'} errors`,
-          details: [...quoteErrors(scene, pod, 'From its log:'), ...quotePeers(scene, pod)],
+          details: [...quoteErrors(input, pod, 'From its log:'), ...quotePeers(input, pod)],
         },
       ]
     })
@@ -48,13 +48,13 @@ export const logProblems = (scene: DiagnosisInput): Problem[] => [
 ]
 
 /** An Ingress has no conditions, so its controller can only log what is wrong with it. */
-function ingressProblems(scene: DiagnosisInput): Problem[] {
-  const [log] = scene.pods
+function ingressProblems(input: DiagnosisInput): Problem[] {
+  const [log] = input.pods
     .filter(isIngressController)
-    .flatMap((pod) => logsOf(scene, pod).filter(({ previous }) => !previous))
+    .flatMap((pod) => logsOf(input, pod).filter(({ previous }) => !previous))
   if (!log) return []
   const lines = log.text.split('\n').filter((line) => !PASSING.test(line))
-  return scene.ingresses.flatMap((ingress): Problem[] => {
+  return input.ingresses.flatMap((ingress): Problem[] => {
     const text = lines
       .filter((line) => line.includes(ingress.namespace) && line.includes(ingress.name))
       .join('\n')
@@ -66,45 +66,45 @@ function ingressProblems(scene: DiagnosisInput): Problem[] {
   })
 }
 
-function quoteErrors(scene: DiagnosisInput, pod: Pod, heading: string): string[] {
-  const errors = lastingErrors(scene, pod)
+function quoteErrors(input: DiagnosisInput, pod: Pod, heading: string): string[] {
+  const errors = lastingErrors(input, pod)
   if (!errors.length) return []
   return [
     ...quote(heading, errors),
-    describeWrongAddress(scene, pod),
+    describeWrongAddress(input, pod),
     messageAdvice(errors.join('\n')),
   ].filter(Boolean)
 }
 
 /** The errors of the pods that a pod uses, also indirectly: a client often learns less than the server logs. */
-export const quotePeers = (scene: DiagnosisInput, pod: Pod): string[] =>
-  peersOf(scene, pod)
-    .map((peer) => quoteErrors(scene, peer, `It uses ${ownerOf(peer)}, which logs:`))
+export const quotePeers = (input: DiagnosisInput, pod: Pod): string[] =>
+  peersOf(input, pod)
+    .map((peer) => quoteErrors(input, peer, `It uses ${ownerOf(peer)}, which logs:`))
     .filter((lines) => lines.length)
     .slice(0, MAX_PEERS)
     .flat()
 
-function peersOf(scene: DiagnosisInput, pod: Pod): Pod[] {
-  if (!scene.logs.length) return []
+function peersOf(input: DiagnosisInput, pod: Pod): Pod[] {
+  if (!input.logs.length) return []
   const reached = new Set([pod])
   for (const client of reached) {
     if (reached.size > MAX_REACHED) break
-    for (const peer of servicesUsedBy(scene, client).flatMap((service) => podsOf(scene, service)))
+    for (const peer of servicesUsedBy(input, client).flatMap((service) => podsOf(input, service)))
       reached.add(peer)
   }
   return [...reached].slice(1, 2 * MAX_REACHED).filter(works)
 }
 
 /** What the controllers of a custom resource log. Only their names and their logs show which pods those are. */
-export function quoteControllers(scene: DiagnosisInput, { kind, namespace }: Subject): string[] {
+export function quoteControllers(input: DiagnosisInput, { kind, namespace }: Subject): string[] {
   const mentions = (pod: Pod) =>
-    logsOf(scene, pod).some(({ text }) => text.toLowerCase().includes(kind.toLowerCase()))
+    logsOf(input, pod).some(({ text }) => text.toLowerCase().includes(kind.toLowerCase()))
   const score = (pod: Pod) => 2 * Number(mentions(pod)) + Number(pod.namespace === namespace)
-  const [controller] = scene.pods
+  const [controller] = input.pods
     .filter((pod) => works(pod) && /operator|controller|manager/.test(pod.owner.name))
     .toSorted((first, second) => score(second) - score(first))
   if (!controller) return []
-  const lines = quoteLogs(scene, controller)
+  const lines = quoteLogs(input, controller)
   return lines.length
     ? [`Its controller may be ${ownerOf(controller)}.`, ...lines, messageAdvice(lines.join('\n'))]
     : []

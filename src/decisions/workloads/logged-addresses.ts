@@ -27,14 +27,14 @@ const addressesIn = (errors: readonly string[]) =>
     .map(([, host = '', port]) => ({ host, port: Number(port) }))
 
 /** Adds the hosts that containers connect to, have in ConfigMaps and Secrets, or name in their errors. */
-export const withObservedHosts = (scene: DiagnosisInput): DiagnosisInput => ({
-  ...scene,
-  pods: scene.pods.map((pod) => {
-    const used = dependenciesOf(scene, scene.links ?? NO_LINKS, pod).flatMap(({ service }) =>
+export const withObservedHosts = (input: DiagnosisInput): DiagnosisInput => ({
+  ...input,
+  pods: input.pods.map((pod) => {
+    const used = dependenciesOf(input, input.links ?? NO_LINKS, pod).flatMap(({ service }) =>
       service ? `${service.name}.${service.namespace}.svc` : [],
     )
     const containers = pod.containers.map((container) => {
-      const logged = addressesIn(errorsIn(logsOf(scene, pod, container.name))).map(({ host }) => host)
+      const logged = addressesIn(errorsIn(logsOf(input, pod, container.name))).map(({ host }) => host)
       return { ...container, hosts: [...logged, ...container.hosts, ...used] }
     })
     return { ...pod, containers }
@@ -42,9 +42,9 @@ export const withObservedHosts = (scene: DiagnosisInput): DiagnosisInput => ({
 })
 
 /** Says which Service, or port of one, a pod names that does not exist. Empty if there is none. */
-export function describeWrongAddress(scene: DiagnosisInput, pod: Pod): string {
-  if (!isComplete(scene, 'services')) return ''
-  const errors = errorsIn(logsOf(scene, pod))
+export function describeWrongAddress(input: DiagnosisInput, pod: Pod): string {
+  if (!isComplete(input, 'services')) return ''
+  const errors = errorsIn(logsOf(input, pod))
   const hasInit = pod.containers.some(({ isInit, ready }) => isInit && !ready)
   // A program that has said what else is wrong may never have used these.
   const configured = pod.containers
@@ -52,29 +52,29 @@ export function describeWrongAddress(scene: DiagnosisInput, pod: Pod): string {
     .flatMap(({ hosts, ready, isInit }) => (ready || (hasInit && !isInit) ? [] : hosts))
   const logged = addressesIn(errors)
   const faults = (logged.length ? logged : configured.map((host) => ({ host, port: 0 }))).map((address) =>
-    explainAddress(scene, pod, address),
+    explainAddress(input, pod, address),
   )
   const fault = faults.find(Boolean)
   return fault ? `${logged.length ? 'Its log' : 'Its command or a variable'} names ${fault}` : ''
 }
 
 function explainAddress(
-  scene: DiagnosisInput,
+  input: DiagnosisInput,
   pod: Pod,
   { host, port }: { host: string; port: number },
 ): string {
-  const named = serviceNamed(scene, host, pod.namespace)
+  const named = serviceNamed(input, host, pod.namespace)
   if (!named) return ''
-  const service = findService(scene, named.namespace, named.name)
+  const service = findService(input, named.namespace, named.name)
   const name = `the Service ${named.namespace === pod.namespace ? named.name : pathOf(named)}`
-  if (!service) return `${name}, which does not exist. ${suggestService(scene, named)}`
+  if (!service) return `${name}, which does not exist. ${suggestService(input, named)}`
   const isUnresolved = (line: string) =>
     line.includes(host) && /address|resolv|lookup|unknown.?host|notfound|nxdomain/i.test(line)
   if (
     service.clusterIp === 'None' &&
     selects(service, pod) &&
     !pod.ready &&
-    errorsIn(logsOf(scene, pod)).some(isUnresolved)
+    errorsIn(logsOf(input, pod)).some(isUnresolved)
   )
     return `${name}, its own. That gives a pod a name only once it is ready, unless it sets publishNotReadyAddresses.`
   const ports = service.ports.map((own) => own.port)

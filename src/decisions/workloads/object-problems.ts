@@ -33,12 +33,12 @@ export const nodeProblems = ({ nodes }: DiagnosisInput): Problem[] =>
     }))
 
 /** From events, which outlast an owner that Helm has deleted or rolled back. */
-export function refusalProblems(scene: DiagnosisInput): Problem[] {
+export function refusalProblems(input: DiagnosisInput): Problem[] {
   const last = new Map(
-    scene.events.toReversed().flatMap((one) => (one.reason === 'FailedCreate' ? [[one.uid, one]] : [])),
+    input.events.toReversed().flatMap((one) => (one.reason === 'FailedCreate' ? [[one.uid, one]] : [])),
   )
   return [...last.values()].toReversed().flatMap((event): Problem[] => {
-    const standing = judgeRefusal(scene, event)
+    const standing = judgeRefusal(input, event)
     if (!standing) return []
     const { rule, next = '' } = refusalOf(event.message)
     const deployment = { ...event, kind: 'Deployment', name: event.name.replace(/-[^-]+$/, '') }
@@ -54,18 +54,18 @@ export function refusalProblems(scene: DiagnosisInput): Problem[] {
   })
 }
 
-function judgeRefusal(scene: DiagnosisInput, event: Event): Standing | undefined {
+function judgeRefusal(input: DiagnosisInput, event: Event): Standing | undefined {
   // A namespace that is being deleted refuses every pod, and a CronJob creates none.
   if (event.kind === 'CronJob' || /being terminated/.test(event.message)) return undefined
-  const createdAt = eventsOf(scene, event).find(({ reason }) => reason === 'SuccessfulCreate')?.lastAt ?? -1
-  const lacksPods = scene.owners.some((owner) => owner.uid === event.uid && owner.lacksPods)
+  const createdAt = eventsOf(input, event).find(({ reason }) => reason === 'SuccessfulCreate')?.lastAt ?? -1
+  const lacksPods = input.owners.some((owner) => owner.uid === event.uid && owner.lacksPods)
   // A quota admits one replica and refuses the next within the same second.
   if (createdAt <= event.lastAt && lacksPods) return 'cause'
   if (createdAt >= event.lastAt) return refusalOf(event.message).mayPass ? undefined : 'earlier'
-  if (!scene.history) return findFailedRelease(scene, event.namespace) ? 'cause' : 'suspect'
-  if (isRolledBack(scene, event.namespace)) return 'rolled-back'
+  if (!input.history) return findFailedRelease(input, event.namespace) ? 'cause' : 'suspect'
+  if (isRolledBack(input, event.namespace)) return 'rolled-back'
   // A deleted owner is explained as it was.
-  return scene.history.owners.some(({ uid }) => uid === event.uid) ? undefined : 'earlier'
+  return input.history.owners.some(({ uid }) => uid === event.uid) ? undefined : 'earlier'
 }
 
 export const chooseClass = (field: string, classes: readonly string[], provider: string): string =>
@@ -74,11 +74,11 @@ export const chooseClass = (field: string, classes: readonly string[], provider:
     : `The cluster has no class at all. Install ${provider}.`
 
 /** Services of type LoadBalancer without an address. */
-export const addressProblems = (scene: DiagnosisInput): Problem[] =>
-  scene.services
+export const addressProblems = (input: DiagnosisInput): Problem[] =>
+  input.services
     .filter(({ type, addresses }) => type === 'LoadBalancer' && !addresses.length)
     .map((service) => {
-      const warning = eventsOf(scene, service).find(({ isWarning }) => isWarning)
+      const warning = eventsOf(input, service).find(({ isWarning }) => isWarning)
       return {
         kind: 'route',
         standing: 'cause',

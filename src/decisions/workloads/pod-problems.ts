@@ -30,16 +30,16 @@ interface Troubled extends PodProblem {
 }
 
 /** One problem for each owner of pods. A pod that only waits for another one is named with that. */
-export function podProblems(scene: DiagnosisInput): Problem[] {
-  const troubled = scene.pods.flatMap((pod): Troubled[] => {
-    const trouble = isExplainedElsewhere(scene, pod) ? undefined : explainPod(scene, pod)
+export function podProblems(input: DiagnosisInput): Problem[] {
+  const troubled = input.pods.flatMap((pod): Troubled[] => {
+    const trouble = isExplainedElsewhere(input, pod) ? undefined : explainPod(input, pod)
     if (!trouble) return []
     return [
       {
         ...trouble,
         pod,
-        standing: standingOf(scene, pod, trouble),
-        needs: unreadyNeeds(scene, pod, trouble),
+        standing: standingOf(input, pod, trouble),
+        needs: unreadyNeeds(input, pod, trouble),
       },
     ]
   })
@@ -58,46 +58,46 @@ export function podProblems(scene: DiagnosisInput): Problem[] {
       const owner = ownerOf(one.pod)
       const same = troubled.flatMap(({ pod }) => (ownerOf(pod) === owner ? pod : []))
       const waiters = waiting.flatMap(({ pod, needs }) => (needs.includes(owner) ? pod : []))
-      return toProblem(scene, one, same, waiters)
+      return toProblem(input, one, same, waiters)
     })
 }
 
 /** A Job may succeed at a later attempt. A claim or a node that is at fault has its own problem. */
-function isExplainedElsewhere(scene: DiagnosisInput, pod: Pod): boolean {
-  const { claims, nodes, history } = scene
+function isExplainedElsewhere(input: DiagnosisInput, pod: Pod): boolean {
+  const { claims, nodes, history } = input
   const { namespace, owner } = pod
   const lost = nodes.flatMap(({ name, faults }) => (faults.includes('NotReady') ? name : []))
   // RKE2's own pods restart while a cluster comes up, and in drills.
-  const isFromStart = pod.containers.every(({ end }) => !end || end.at < (history?.since ?? scene.now - 60))
+  const isFromStart = pod.containers.every(({ end }) => !end || end.at < (history?.since ?? input.now - 60))
   return (
-    (pod.ready && isPartOfRke2(subjectOf(pod)) && (isFromStart || Boolean(scene.hadDrill))) ||
-    findOwner(scene, pod)?.isComplete ||
+    (pod.ready && isPartOfRke2(subjectOf(pod)) && (isFromStart || Boolean(input.hadDrill))) ||
+    findOwner(input, pod)?.isComplete ||
     (owner.kind !== 'Job' && pod.replicas.every(({ node }) => lost.includes(node))) ||
     claims.some(
-      (one) => one.namespace === namespace && pod.claims.includes(one.name) && explainClaim(scene, one),
+      (one) => one.namespace === namespace && pod.claims.includes(one.name) && explainClaim(input, one),
     )
   )
 }
 
-const unreadyNeeds = (scene: DiagnosisInput, pod: Pod, { state }: PodProblem): string[] =>
+const unreadyNeeds = (input: DiagnosisInput, pod: Pod, { state }: PodProblem): string[] =>
   state === 'cannot-start'
     ? []
-    : servicesUsedBy(scene, pod).flatMap((service) => {
-        const behind = podsOf(scene, service)
+    : servicesUsedBy(input, pod).flatMap((service) => {
+        const behind = podsOf(input, service)
         return behind.some(({ ready }) => ready) ? [] : behind.map(ownerOf)
       })
 
 function toProblem(
-  scene: DiagnosisInput,
+  input: DiagnosisInput,
   one: Troubled,
   same: readonly Pod[],
   waiters: readonly Pod[],
 ): Problem {
   const { pod, what, details, needs, state } = one
-  const missing = state === 'crashes' || state === 'waits' ? describeWrongAddress(scene, pod) : ''
-  const hooks = scene.webhooks.filter(({ namespace, service }) => {
-    const found = findService(scene, namespace, service)
-    return found && selects(found, pod) && !podsOf(scene, found).some(({ ready }) => ready)
+  const missing = state === 'crashes' || state === 'waits' ? describeWrongAddress(input, pod) : ''
+  const hooks = input.webhooks.filter(({ namespace, service }) => {
+    const found = findService(input, namespace, service)
+    return found && selects(found, pod) && !podsOf(input, found).some(({ ready }) => ready)
   })
   const count = same.reduce((sum, { count: some }) => sum + some, 0)
   const [node] = nodesOf([pod])
@@ -112,8 +112,8 @@ function toProblem(
       missing,
       needs.length ? `It uses ${listNames(needs)}, which is not ready.` : '',
       ...details,
-      ...(state === 'cannot-start' ? [] : quotePeers(scene, pod)),
-      describeDeadlock(scene, pod),
+      ...(state === 'cannot-start' ? [] : quotePeers(input, pod)),
+      describeDeadlock(input, pod),
       needed.length ? `Waiting for it: ${listNames(needed)}.` : '',
       pod.owner.kind === 'Pod'
         ? ''
@@ -132,19 +132,19 @@ function kindOf({ pod, state, needs }: Troubled, lacksService: boolean): Problem
   return needs.length || isTest || state === 'starting' ? 'symptom' : 'failing'
 }
 
-function standingOf(scene: DiagnosisInput, pod: Pod, { state, standing = 'cause' }: PodProblem): Standing {
-  const owner = findOwner(scene, pod)
-  if (owner && isSuperseded(scene, owner)) return 'earlier'
+function standingOf(input: DiagnosisInput, pod: Pod, { state, standing = 'cause' }: PodProblem): Standing {
+  const owner = findOwner(input, pod)
+  if (owner && isSuperseded(input, owner)) return 'earlier'
   // An evicted pod stays beside its replacement.
   if (pod.phase === 'Failed' && owner?.rollout && owner.rollout.available >= owner.wanted)
     return pod.count > 1 ? 'suspect' : 'earlier'
   const mayBeNormal =
     state === 'starting' || (pod.owner.kind === 'Pod' && pod.phase === 'Failed' && state === 'crashes')
-  return mayBeNormal && !findFailedRelease(scene, pod.namespace) ? 'suspect' : standing
+  return mayBeNormal && !findFailedRelease(input, pod.namespace) ? 'suspect' : standing
 }
 
 /** Whether the pod is failing now, and not on purpose as far as one can tell. */
-export function isHarmed(scene: DiagnosisInput, pod: Pod): boolean {
-  const trouble = isExplainedElsewhere(scene, pod) ? undefined : explainPod(scene, pod)
-  return trouble !== undefined && standingOf(scene, pod, trouble) === 'cause'
+export function isHarmed(input: DiagnosisInput, pod: Pod): boolean {
+  const trouble = isExplainedElsewhere(input, pod) ? undefined : explainPod(input, pod)
+  return trouble !== undefined && standingOf(input, pod, trouble) === 'cause'
 }

@@ -8,10 +8,10 @@ import type { HelmRelease } from './snapshot.ts'
 const WAITED = /deadline|timed out|not ready|(job|pod) \S* ?failed|context canceled/i
 
 /** Adds Helm's failed releases: to the problem that Helm has waited for, or as a problem of their own. */
-export function withReleases(scene: DiagnosisInput, problems: readonly Problem[]): Problem[] {
+export function withReleases(input: DiagnosisInput, problems: readonly Problem[]): Problem[] {
   let all = [...problems]
-  for (const release of scene.releases.filter(hasFailed)) {
-    const own = toProblem(release, standingOf(scene, release))
+  for (const release of input.releases.filter(hasFailed)) {
+    const own = toProblem(release, standingOf(input, release))
     const awaited = sortProblems(all).find(
       ({ standing, about: [subject] }) =>
         standing === 'cause' && subject?.namespace === release.namespace && subject.kind !== 'Helm release',
@@ -25,9 +25,9 @@ export function withReleases(scene: DiagnosisInput, problems: readonly Problem[]
   return all
 }
 
-function standingOf(scene: DiagnosisInput, release: HelmRelease): Standing {
-  if (lastRevisions(scene.releases).includes(release)) return isPartOfRke2(release) ? 'suspect' : 'cause'
-  return isRolledBack(scene, release.namespace) ? 'rolled-back' : 'earlier'
+function standingOf(input: DiagnosisInput, release: HelmRelease): Standing {
+  if (lastRevisions(input.releases).includes(release)) return isPartOfRke2(release) ? 'suspect' : 'cause'
+  return isRolledBack(input, release.namespace) ? 'rolled-back' : 'earlier'
 }
 
 const listHooks = (hooks: HelmRelease['hooks']) => listNames(hooks.map(({ kind, name }) => `${kind} ${name}`))

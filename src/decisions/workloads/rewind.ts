@@ -6,7 +6,7 @@ import type { HelmRelease, History } from './snapshot.ts'
 /** The cluster before objects of one namespace were deleted. */
 export interface Rewound {
   readonly namespace: string
-  readonly scene: DiagnosisInput
+  readonly input: DiagnosisInput
   /** The most that a problem of that time can be now. */
   readonly standing: Standing
   /** What has happened since. */
@@ -21,9 +21,9 @@ const CLEANUP_SECONDS = 5
  * Puts back what `ct`, `helm --atomic`, a hook's delete policy or a test's cleanup has deleted, so that the same
  * rules can explain it. Namespaces with a failed release come first, and then the most recent.
  */
-export function rewind(scene: DiagnosisInput): Rewound[] {
-  if (!scene.history) return []
-  const history = { ...scene.history, releases: scene.history.releases.map(toEnded) }
+export function rewind(input: DiagnosisInput): Rewound[] {
+  if (!input.history) return []
+  const history = { ...input.history, releases: input.history.releases.map(toEnded) }
   const deleted = newestFirst([...history.pods, ...history.owners])
   const names = [...newestFirst(history.releases.filter(hasFailed)), ...deleted].map(
     ({ namespace }) => namespace,
@@ -31,7 +31,7 @@ export function rewind(scene: DiagnosisInput): Rewound[] {
   return [...new Set(names)]
     .filter((namespace) => namespace !== SYSTEM)
     .slice(0, MAX_NAMESPACES)
-    .map((namespace) => rewindNamespace(scene, history, namespace))
+    .map((namespace) => rewindNamespace(input, history, namespace))
 }
 
 /** `helm install --atomic` uninstalls a release without storing that it has failed, or why. */
@@ -65,7 +65,7 @@ function rewindNamespace(present: DiagnosisInput, history: History, namespace: s
   // Explaining all other namespaces again would multiply the time.
   const ends = present.drops.map(({ from, to }) => [from.namespace, to.namespace])
   const involved = new Set([namespace, SYSTEM, ...ends.filter((pair) => pair.includes(namespace)).flat()])
-  const scene: DiagnosisInput = {
+  const input: DiagnosisInput = {
     ...present,
     now: Math.max(...times),
     namespaces: [...present.namespaces, ...history.namespaces.filter(({ name }) => name === namespace)],
@@ -90,7 +90,7 @@ function rewindNamespace(present: DiagnosisInput, history: History, namespace: s
     // Another pod may have one of the addresses by now.
     connections: present.connections.filter(({ ip }) => !pods.some(({ replicas }) => replicas[0]?.ip === ip)),
   }
-  return { namespace, scene, ...judge(present, scene, namespace, failures.length > 0) }
+  return { namespace, input, ...judge(present, input, namespace, failures.length > 0) }
 }
 
 /** The last pods of each owner. Pods that have successors speak only if Helm gave up on them. */

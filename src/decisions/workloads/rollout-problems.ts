@@ -7,18 +7,18 @@ import { findFailedRelease } from './releases.ts'
 import type { OwnerReference, Pod } from './snapshot.ts'
 
 /** What each Job and rollout still waits for. It is a cause if it has given up, or if Helm has. */
-export const rolloutProblems = (scene: DiagnosisInput): Problem[] =>
-  scene.owners.flatMap((owner): Problem[] => {
+export const rolloutProblems = (input: DiagnosisInput): Problem[] =>
+  input.owners.flatMap((owner): Problem[] => {
     if (owner.kind === 'ReplicaSet' || owner.isComplete || isPartOfRke2(owner)) return []
-    if (isLeaving(scene, owner)) return []
-    const [what, ...details] = owner.kind === 'Job' ? explainJob(scene, owner) : explainRollout(owner)
+    if (isLeaving(input, owner)) return []
+    const [what, ...details] = owner.kind === 'Job' ? explainJob(input, owner) : explainRollout(owner)
     if (!what) return []
     const bad = owner.conditions.filter(
       (condition) => condition.type !== 'FailureTarget' && judgeCondition(condition),
     )
     return [
       {
-        ...rank(scene, owner),
+        ...rank(input, owner),
         about: [owner],
         title: `${titleOf(owner)} ${what}`,
         details: [...bad.map(describeCondition), ...details],
@@ -32,23 +32,23 @@ const isLeaving = ({ statuses }: DiagnosisInput, { uid, namespace }: OwnerRefere
     (status) => status.deletedAt && (status.uid === uid || titleOf(status) === `Namespace ${namespace}`),
   )
 
-function rank(scene: DiagnosisInput, owner: OwnerReference): Pick<Problem, 'kind' | 'standing'> {
+function rank(input: DiagnosisInput, owner: OwnerReference): Pick<Problem, 'kind' | 'standing'> {
   if (failureOf(owner) || owner.conditions.some(({ reason }) => reason === 'ProgressDeadlineExceeded'))
-    return { kind: 'failing', standing: isSuperseded(scene, owner) ? 'earlier' : 'cause' }
+    return { kind: 'failing', standing: isSuperseded(input, owner) ? 'earlier' : 'cause' }
   if (owner.parent) return { kind: 'minor', standing: 'suspect' }
   return {
     kind: 'symptom',
-    standing: owner.wanted && findFailedRelease(scene, owner.namespace) ? 'cause' : 'suspect',
+    standing: owner.wanted && findFailedRelease(input, owner.namespace) ? 'cause' : 'suspect',
   }
 }
 
 const failureOf = ({ conditions }: OwnerReference) =>
   conditions.find(({ type, status }) => /^Fail(ed|ureTarget)$/.test(type) && status === 'True')
 
-function explainJob(scene: DiagnosisInput, job: OwnerReference): string[] {
+function explainJob(input: DiagnosisInput, job: OwnerReference): string[] {
   // A Job that gives up deletes the pods that still run.
-  const pod = [...scene.pods, ...(scene.history?.pods ?? [])].find((own) => ownerOf(own) === titleOf(job))
-  const logs = pod ? quoteLogs(scene, pod) : []
+  const pod = [...input.pods, ...(input.history?.pods ?? [])].find((own) => ownerOf(own) === titleOf(job))
+  const logs = pod ? quoteLogs(input, pod) : []
   const failure = failureOf(job)
   if (failure) return [`failed (${failure.reason})`, ...logs]
   if (job.isPaused) return ['is suspended', 'It creates no pod until spec.suspend is false.']
@@ -77,13 +77,13 @@ function explainRollout({ kind, wanted, rollout, isPaused, strategy, partition }
 }
 
 /** Says how the rollout itself may keep a pod from getting ready. Empty if it doesn't. */
-export function describeDeadlock(scene: DiagnosisInput, pod: Pod): string {
-  const owner = findOwner(scene, pod)
+export function describeDeadlock(input: DiagnosisInput, pod: Pod): string {
+  const owner = findOwner(input, pod)
   if (owner?.strategy !== 'RollingUpdate' || pod.ready) return ''
   if (owner.kind === 'StatefulSet' && owner.rollout?.updated === 0 && !owner.partition)
     return 'This pod still has the previous template: a StatefulSet does not update a pod that is not ready.'
   const hashOf = ({ labels }: Pod) => labels['pod-template-hash']
-  const old = scene.pods.find(
+  const old = input.pods.find(
     (other) =>
       ownerOf(other) === ownerOf(pod) && isActive(other) && other.ready && hashOf(other) !== hashOf(pod),
   )

@@ -19,18 +19,18 @@ import { hasFailingClient, isInUse, type Route } from './routes.ts'
 import { isComplete, type Pod, type Service, type ServicePort } from './snapshot.ts'
 
 /** Follows each Ingress, webhook and Service to a ready pod, and names where the way ends. Pods that are not ready have their own problems. */
-export function routeProblems(scene: DiagnosisInput, routes: readonly Route[]): Problem[] {
+export function routeProblems(input: DiagnosisInput, routes: readonly Route[]): Problem[] {
   return [
-    ...classProblems(scene),
-    ...(isComplete(scene, 'services') ? routes.flatMap((route) => missingBackend(scene, route)) : []),
-    ...scene.services.flatMap((service): Problem | [] => {
+    ...classProblems(input),
+    ...(isComplete(input, 'services') ? routes.flatMap((route) => missingBackend(input, route)) : []),
+    ...input.services.flatMap((service): Problem | [] => {
       const own = routes.filter((route) => route.service === service)
-      const problem = explainService(scene, service, own, isInUse(scene, routes, service))
+      const problem = explainService(input, service, own, isInUse(input, routes, service))
       if (!problem) return []
       const isIdle =
         problem.mayBeMeant &&
         !own.length &&
-        !scene.pods.some((pod) => servicesUsedBy(scene, pod).includes(service))
+        !input.pods.some((pod) => servicesUsedBy(input, pod).includes(service))
       const users = own.length ? `It is the target of ${listNames(own.map(({ from }) => from))}.` : ''
       return {
         kind: own.some(({ client }) => client === 'api') ? 'webhook' : isIdle ? 'minor' : 'route',
@@ -44,22 +44,22 @@ export function routeProblems(scene: DiagnosisInput, routes: readonly Route[]): 
 }
 
 // RKE2's controllers also serve an Ingress that names no class.
-const classProblems = (scene: DiagnosisInput): Problem[] =>
-  scene.ingresses
+const classProblems = (input: DiagnosisInput): Problem[] =>
+  input.ingresses
     .filter(({ className }) =>
-      className ? !scene.ingressClasses.includes(className) : !scene.ingressClasses.length,
+      className ? !input.ingressClasses.includes(className) : !input.ingressClasses.length,
     )
-    .filter(() => isComplete(scene, 'ingressClasses'))
+    .filter(() => isComplete(input, 'ingressClasses'))
     .map((ingress) => ({
       kind: 'route',
       standing: 'cause',
       about: [{ ...ingress, kind: 'Ingress' }],
       title: `Ingress ${pathOf(ingress)} has no controller (no IngressClass ${ingress.className || 'exists'})`,
-      details: [chooseClass('spec.ingressClassName', scene.ingressClasses, 'an ingress controller')],
+      details: [chooseClass('spec.ingressClassName', input.ingressClasses, 'an ingress controller')],
     }))
 
 function missingBackend(
-  scene: DiagnosisInput,
+  input: DiagnosisInput,
   { from, client, namespace, name, wantedPort, service, port }: Route,
 ): Problem[] {
   if (port || service?.type === 'ExternalName') return []
@@ -73,7 +73,7 @@ function missingBackend(
       {
         ...rank,
         title: `${from} leads to ${path}, which does not exist`,
-        details: [suggestService(scene, { namespace, name }), next],
+        details: [suggestService(input, { namespace, name }), next],
       },
     ]
   }
@@ -95,24 +95,24 @@ interface RouteProblem {
 }
 
 function explainService(
-  scene: DiagnosisInput,
+  input: DiagnosisInput,
   service: Service,
   routes: readonly Route[],
   isUsed: boolean,
 ): RouteProblem | undefined {
   if (!Object.keys(service.selector).length || service.type === 'ExternalName') return undefined
   if (service.namespace === SYSTEM && !isUsed) return undefined
-  const pods = podsOf(scene, service)
-  if (!pods.length) return withoutPods(scene, service, isUsed)
+  const pods = podsOf(input, service)
+  if (!pods.length) return withoutPods(input, service, isUsed)
   const ready = pods.filter((pod) => pod.ready)
   const [first] = ready
   if (!first) return undefined
   const faults = new Map(
-    service.ports.map((port) => [port, explainPort(scene, port, ready, hasFailingClient(scene, service))]),
+    service.ports.map((port) => [port, explainPort(input, port, ready, hasFailingClient(input, service))]),
   )
   const routed = routes.map(({ port }) => port && faults.get(port)).find(Boolean)
   // A pod that answers on another port has only a part turned off.
-  const isSilent = !scene.connections.some(
+  const isSilent = !input.connections.some(
     ({ ip, result }) => result === 'open' && ip === first.replicas[0]?.ip,
   )
   const isDead = [...faults.values()].every(Boolean) && (isUsed || isSilent)
@@ -120,7 +120,7 @@ function explainService(
   return (
     routed ??
     (isDead ? fault : undefined) ??
-    missesEntry(scene, service, ready) ??
+    missesEntry(input, service, ready) ??
     selectsStrangers(service, ready) ??
     (fault && { ...fault, mayBeMeant: true })
   )
@@ -151,9 +151,9 @@ const formatLabels = (labels: Readonly<Record<string, string>>) =>
     .map((pair) => pair.join('='))
     .join(', ') || 'none'
 
-function withoutPods(scene: DiagnosisInput, service: Service, isUsed: boolean): RouteProblem | undefined {
-  if (!isComplete(scene, 'pods', 'owners', 'services')) return undefined
-  const owner = scene.owners.find((one) => selects(service, one))
+function withoutPods(input: DiagnosisInput, service: Service, isUsed: boolean): RouteProblem | undefined {
+  if (!isComplete(input, 'pods', 'owners', 'services')) return undefined
+  const owner = input.owners.find((one) => selects(service, one))
   // An owner that wants pods and has none has its own problem.
   if (owner)
     return !owner.wanted
@@ -163,9 +163,9 @@ function withoutPods(scene: DiagnosisInput, service: Service, isUsed: boolean): 
           mayBeMeant: !isUsed,
         }
       : undefined
-  const neighbors = scene.pods.filter((pod) => pod.namespace === service.namespace && isActive(pod))
+  const neighbors = input.pods.filter((pod) => pod.namespace === service.namespace && isActive(pod))
   const unselected = neighbors.filter(
-    (pod) => portsOf(pod).length && !scene.services.some((one) => selects(one, pod)),
+    (pod) => portsOf(pod).length && !input.services.some((one) => selects(one, pod)),
   )
   const candidates = (unselected.length ? unselected : neighbors).slice(0, 3)
   // The pod's port shows that the Service was written for it.

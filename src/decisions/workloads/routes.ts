@@ -17,7 +17,7 @@ export interface Route {
 }
 
 /** The routes of all Ingresses, webhooks and exposed ports. */
-export function routesOf(scene: DiagnosisInput): Route[] {
+export function routesOf(input: DiagnosisInput): Route[] {
   const route = (
     from: string,
     client: Route['client'],
@@ -25,38 +25,38 @@ export function routesOf(scene: DiagnosisInput): Route[] {
     name: string,
     wantedPort: number | string,
   ): Route => {
-    const service = findService(scene, namespace, name)
+    const service = findService(input, namespace, name)
     const port = service?.ports.find((one) => one.port === wantedPort || one.name === wantedPort)
     return { from, client, namespace, name, wantedPort, service, port }
   }
-  const controllers = scene.pods.filter((pod) => isIngressController(pod) && pod.ready && !pod.hostNetwork)
+  const controllers = input.pods.filter((pod) => isIngressController(pod) && pod.ready && !pod.hostNetwork)
   return [
-    ...scene.webhooks.map((one) =>
+    ...input.webhooks.map((one) =>
       route(`${one.kind} ${one.name}`, 'api', one.namespace, one.service, one.port),
     ),
-    ...scene.ingresses.flatMap((ingress) => {
+    ...input.ingresses.flatMap((ingress) => {
       // With more classes, another controller may serve it.
-      const client = scene.ingressClasses.length === 1 ? controllers : []
+      const client = input.ingressClasses.length === 1 ? controllers : []
       // For AWS's controller, such a backend is the name of an annotation.
       const routes = ingress.routes.filter(({ port }) => port !== 'use-annotation')
       return routes.map(({ service, port }) =>
         route(`Ingress ${pathOf(ingress)}`, client, ingress.namespace, service, port),
       )
     }),
-    ...scene.services.flatMap(({ namespace, name, ports }) =>
+    ...input.services.flatMap(({ namespace, name, ports }) =>
       ports
-        .filter(({ nodePort }) => scene.exposed.some((one) => one.port === nodePort))
+        .filter(({ nodePort }) => input.exposed.some((one) => one.port === nodePort))
         .map(({ port, nodePort }) => route(`the exposed port ${nodePort}`, 'world', namespace, name, port)),
     ),
   ]
 }
 
 /** Whether anything shows that the Service is meant to answer. Charts have many that are not, such as those for metrics that are off. */
-export const isInUse = (scene: DiagnosisInput, routes: readonly Route[], service: Service): boolean =>
+export const isInUse = (input: DiagnosisInput, routes: readonly Route[], service: Service): boolean =>
   routes.some((route) => route.service === service) ||
-  (service.namespace !== SYSTEM && (service.type !== 'ClusterIP' || hasFailingClient(scene, service)))
+  (service.namespace !== SYSTEM && (service.type !== 'ClusterIP' || hasFailingClient(input, service)))
 
-export const hasFailingClient = (scene: DiagnosisInput, service: Service): boolean =>
-  scene.pods.some(
-    (pod) => !pod.ready && pod.phase !== 'Succeeded' && servicesUsedBy(scene, pod).includes(service),
+export const hasFailingClient = (input: DiagnosisInput, service: Service): boolean =>
+  input.pods.some(
+    (pod) => !pod.ready && pod.phase !== 'Succeeded' && servicesUsedBy(input, pod).includes(service),
   )

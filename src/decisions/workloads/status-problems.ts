@@ -9,9 +9,9 @@ import type { Status } from './snapshot.ts'
 const PATIENCE_SECONDS = 15
 
 /** What objects of any kind say about themselves, in their own words. */
-export function statusProblems(scene: DiagnosisInput): Problem[] {
-  const found = scene.statuses.flatMap((status) => {
-    const problem = status.deletedAt ? explainDeletion(scene, status) : explainStatus(scene, status)
+export function statusProblems(input: DiagnosisInput): Problem[] {
+  const found = input.statuses.flatMap((status) => {
+    const problem = status.deletedAt ? explainDeletion(input, status) : explainStatus(input, status)
     return problem ? { status, problem } : []
   })
   // An object passes on the failure of one that it owns, or that it names.
@@ -26,16 +26,16 @@ export function statusProblems(scene: DiagnosisInput): Problem[] {
   })
 }
 
-function explainStatus(scene: DiagnosisInput, status: Status): Problem | undefined {
+function explainStatus(input: DiagnosisInput, status: Status): Problem | undefined {
   const { kind, conditions, phase, message, isUnobserved, isCustom, createdAt } = status
   const said = summarize(status)
-  const isIgnored = isUnobserved && isCustom && scene.now - createdAt > PATIENCE_SECONDS
+  const isIgnored = isUnobserved && isCustom && input.now - createdAt > PATIENCE_SECONDS
   if (!said && !isIgnored) return undefined
   const isWrong = [...conditions.map(judgeCondition), judgePhase(phase)].includes('wrong')
   const isCause = isWrong && !conditions.some(isGood) && !isPartOfRke2(status)
   const rank = isCause || isCustom ? 'status' : 'minor'
   return {
-    kind: isCustom && isAwaited(scene, status) ? 'refused' : rank,
+    kind: isCustom && isAwaited(input, status) ? 'refused' : rank,
     standing: isCause ? 'cause' : 'suspect',
     about: [status],
     title: `${titleOf(status)} ${said || 'has not been handled by its controller'}`,
@@ -45,7 +45,7 @@ function explainStatus(scene: DiagnosisInput, status: Status): Problem | undefin
       isIgnored
         ? 'Its status is missing, or older than its spec. Check that its controller runs and watches it.'
         : '',
-      ...(isCustom ? quoteControllers(scene, status) : []),
+      ...(isCustom ? quoteControllers(input, status) : []),
       kind === 'PodDisruptionBudget' ? 'No eviction of its pods is allowed, so a drain would wait.' : '',
     ],
   }
@@ -69,16 +69,16 @@ const isAwaited = ({ pods, events }: DiagnosisInput, { namespace }: Status): boo
       pods.some(({ uid, ready }) => uid === event.uid && !ready),
   )
 
-function explainDeletion(scene: DiagnosisInput, status: Status): Problem | undefined {
+function explainDeletion(input: DiagnosisInput, status: Status): Problem | undefined {
   const { kind, namespace, name, deletedAt, finalizers, conditions } = status
-  const isWithNamespace = scene.statuses.some(
+  const isWithNamespace = input.statuses.some(
     (other) => other.kind === 'Namespace' && other.name === namespace && other.deletedAt,
   )
-  if (scene.now - deletedAt < PATIENCE_SECONDS || isWithNamespace) return undefined
-  const held = scene.statuses.filter(
+  if (input.now - deletedAt < PATIENCE_SECONDS || isWithNamespace) return undefined
+  const held = input.statuses.filter(
     (other) => kind === 'Namespace' && other.namespace === name && other.finalizers.length,
   )
-  const users = scene.pods.filter(
+  const users = input.pods.filter(
     (pod) => kind === 'PersistentVolumeClaim' && pod.namespace === namespace && pod.claims.includes(name),
   )
   // Kubernetes removes its own finalizers once the pods have stopped.

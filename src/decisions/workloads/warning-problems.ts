@@ -23,9 +23,9 @@ const isCommon = ({ reason }: Event) =>
   /^(Unhealthy|DNSConfigForming|FailedToRetrieveImagePullSecret)$/.test(reason)
 
 /** Adds the warnings that no problem has quoted: to the problem of their object, or as a problem of their own. */
-export function withWarnings(scene: DiagnosisInput, problems: readonly Problem[]): Problem[] {
+export function withWarnings(input: DiagnosisInput, problems: readonly Problem[]): Problem[] {
   const all = [...problems]
-  for (const { subject, standing, warnings } of groupWarnings(scene)) {
+  for (const { subject, standing, warnings } of groupWarnings(input)) {
     const title = titleOf(subject)
     const index = all.findIndex(
       (problem) =>
@@ -54,13 +54,13 @@ export function withWarnings(scene: DiagnosisInput, problems: readonly Problem[]
   return all
 }
 
-function groupWarnings(scene: DiagnosisInput) {
+function groupWarnings(input: DiagnosisInput) {
   const groups = new Map<string, { subject: Subject; standing: Standing; warnings: Event[] }>()
-  for (const event of scene.events) {
-    const pod = scene.pods.find(({ uid }) => uid === event.uid)
-    if (!event.isWarning || (pod ? isOverForPod(event, pod) : isOver(scene, event))) continue
+  for (const event of input.events) {
+    const pod = input.pods.find(({ uid }) => uid === event.uid)
+    if (!event.isWarning || (pod ? isOverForPod(event, pod) : isOver(input, event))) continue
     const subject = pod ? subjectOf(pod) : event
-    const standing = scene.now - event.lastAt <= CURRENT_SECONDS ? 'suspect' : 'earlier'
+    const standing = input.now - event.lastAt <= CURRENT_SECONDS ? 'suspect' : 'earlier'
     const group = groups.get(titleOf(subject)) ?? { subject, standing, warnings: [] }
     if (!group.warnings.some(({ message }) => message === event.message)) group.warnings.push(event)
     groups.set(titleOf(subject), group)
@@ -78,34 +78,34 @@ function isOverForPod({ reason, firstAt, lastAt }: Event, pod: Pod): boolean {
   return isPartOfRke2(subjectOf(pod)) || (lastAt <= pod.readyAt + 1 && !isFlapping)
 }
 
-function isOver(scene: DiagnosisInput, event: Event): boolean {
-  const { history, owners, statuses, claims, now } = scene
+function isOver(input: DiagnosisInput, event: Event): boolean {
+  const { history, owners, statuses, claims, now } = input
   const { kind, namespace, uid, reason, message, lastAt } = event
   const isFromStart =
     (!namespace || namespace === SYSTEM) && lastAt < (history?.since ?? now - CURRENT_SECONDS)
   if (isFromStart || isPartOfRke2(event) || ROUTINE.test(`${reason}: ${message}`)) return true
   // Drills restart machines.
-  if (scene.hadDrill && reason === 'Rebooted') return true
+  if (input.hadDrill && reason === 'Rebooted') return true
   // Refusals have their own rule.
   if (reason === 'FailedCreate' && /(Set|^Job|Controller)$/.test(kind)) return true
   const isBound = claims.some((claim) => claim.uid === uid && claim.phase === 'Bound')
   if (isBound && /Provision|Binding/.test(reason)) return true
   const object = [...owners, ...statuses].find((other) => other.uid === uid)
   if (object) return object.conditions.some((condition) => isGood(condition) && condition.since >= lastAt)
-  return kind !== 'Node' && isOverForDeleted(scene, event)
+  return kind !== 'Node' && isOverForDeleted(input, event)
 }
 
 /** Events outlast their objects by an hour. With a recording, the rules see those objects as they were. */
-function isOverForDeleted(scene: DiagnosisInput, event: Event): boolean {
+function isOverForDeleted(input: DiagnosisInput, event: Event): boolean {
   const { kind, namespace, reason, lastAt } = event
-  if (kind === 'Pod' && !isComplete(scene, 'pods')) return true
-  if (scene.history) {
-    const isWithNamespace = namespace !== '' && !scene.namespaces.some(({ name }) => name === namespace)
+  if (kind === 'Pod' && !isComplete(input, 'pods')) return true
+  if (input.history) {
+    const isWithNamespace = namespace !== '' && !input.namespaces.some(({ name }) => name === namespace)
     return isWithNamespace || /^(Pod|Job|PersistentVolumeClaim|Endpoints|Service)$/.test(kind)
   }
   const next = reason === 'FailedScheduling' ? 'Scheduled' : 'Started'
   return (
     reason !== 'BackOff' &&
-    eventsOf(scene, event).some((later) => later.reason === next && later.lastAt >= lastAt)
+    eventsOf(input, event).some((later) => later.reason === next && later.lastAt >= lastAt)
   )
 }

@@ -13,7 +13,7 @@ import {
   reportWorkloads,
   workloadSummary,
 } from '../../verify/report/workload-report.ts'
-import { readScene } from './read-scene.ts'
+import { readDiagnosisInput } from './read-diagnosis-input.ts'
 
 // Kept short, because the deletion of the cluster waits for this report.
 const MAX_SECONDS = 45
@@ -34,9 +34,9 @@ export async function explainFailure(record: JobRecord, io: ActionIo): Promise<v
     throw new UserError(`no response within ${MAX_SECONDS} seconds`, { code: 'no-answer' })
   }
   try {
-    const scene = await Promise.race([readCluster(record, logsOf, { ...io, signal }), deadline()])
-    if (!scene) return
-    const found = reportWorkloads({ ...scene, ...jobFiles.verdict(cluster).tryRead(io.env) }, logsOf)
+    const input = await Promise.race([readCluster(record, logsOf, { ...io, signal }), deadline()])
+    if (!input) return
+    const found = reportWorkloads({ ...input, ...jobFiles.verdict(cluster).tryRead(io.env) }, logsOf)
     const report = redactWorkloads(found, jobRedaction(io.env))
     if (report.problems.some(({ kind }) => kind === 'node')) jobFiles.clusterFailed.set(io.env)
     log[report.hasCause ? 'warning' : 'info'](report.first, OUTCOME)
@@ -59,5 +59,5 @@ async function readCluster(
   const context = openContext(record, io)
   const servers = (await context.nodes()).servers.filter(({ state }) => state === 'running')
   const recording = recordingOf(record.clusterName, io)
-  return servers.length ? readScene(context, servers, { ...QUERY, logsOf, recording }) : undefined
+  return servers.length ? readDiagnosisInput(context, servers, { ...QUERY, logsOf, recording }) : undefined
 }

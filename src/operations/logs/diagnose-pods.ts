@@ -15,7 +15,7 @@ import {
   reportWorkloads,
   workloadSummary,
 } from '../../verify/report/workload-report.ts'
-import { readScene } from '../frame/read-scene.ts'
+import { readDiagnosisInput } from '../frame/read-diagnosis-input.ts'
 import { CLUSTER_FOLDER } from './diagnosis-files.ts'
 
 export interface PodDiagnosis {
@@ -44,9 +44,9 @@ export async function diagnosePods(
   try {
     const { clusterName } = context.spec
     const recording = findRecording(env, clusterName)
-    const scene = await readScene(context, servers, { ...QUERY, logsOf, recording })
+    const input = await readDiagnosisInput(context, servers, { ...QUERY, logsOf, recording })
     const verdict = jobFiles.verdict(clusterName).tryRead(env)
-    const report = redactWorkloads(reportWorkloads({ ...scene, ...verdict }, logsOf), redact)
+    const report = redactWorkloads(reportWorkloads({ ...input, ...verdict }, logsOf), redact)
     const files = report.logs.filter(({ fault }) => !fault).map((log) => [pathOf(log), log.text] as const)
     return {
       lines: [
@@ -61,7 +61,7 @@ export async function diagnosePods(
       ],
       cause: report.hasCause ? report.problems[0]?.title.replace(/\s+/g, ' ') : undefined,
       markdown: workloadSummary(clusterName, report),
-      files: [...files, ['workloads.json', JSON.stringify({ ...scene, logs: [] }, redactStrings)]],
+      files: [...files, ['workloads.json', JSON.stringify({ ...input, logs: [] }, redactStrings)]],
     }
   } catch (error) {
     const line = `The pods could not be listed: ${redact(firstLineOf(error))}`

@@ -78,12 +78,12 @@ export async function loseMachines(
 /** Fills in `loss` step by step, so that a timeout keeps what was measured until then. */
 async function lose(
   context: CheckContext,
-  scene: MachineDrillSetup,
+  setup: MachineDrillSetup,
   writing: Writing,
   loss: MachineLoss,
 ): Promise<void> {
-  const { target, survivors } = scene
-  await whilePoweredOff(context, target, writing, () => watch(context, scene, writing, loss))
+  const { target, survivors } = setup
+  await whilePoweredOff(context, target, writing, () => watch(context, setup, writing, loss))
   loss.restoredSeconds = await waitForRecovery(context, { machines: target.machines, survivors })
   writing.note(
     `the cluster has recovered, ${loss.restoredSeconds.toFixed(1)} s later`,

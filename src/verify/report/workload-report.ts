@@ -22,24 +22,24 @@ export interface WorkloadReport {
 }
 
 /** Says why applications don't work, the likeliest cause first. @param logsOf the namespaces whose logs were asked for */
-export function reportWorkloads(scene: DiagnosisInput, logsOf: readonly string[]): WorkloadReport {
-  const problems = findProblems({ ...scene, logsOf })
+export function reportWorkloads(input: DiagnosisInput, logsOf: readonly string[]): WorkloadReport {
+  const problems = findProblems({ ...input, logsOf })
   const hasCause = problems[0]?.standing === 'cause'
-  const [first = `No cause was found in the cluster. ${describeSearch(scene)}`, ...others] = problems
+  const [first = `No cause was found in the cluster. ${describeSearch(input)}`, ...others] = problems
     .slice(0, MAX_PROBLEMS)
     .map(({ standing, title, details }) => [`${LABELS[standing]}${title}`, ...details].join('\n  '))
   const unlisted = problems.length - MAX_PROBLEMS
-  const example = [...scene.pods, ...(scene.history?.pods ?? [])].find(
+  const example = [...input.pods, ...(input.history?.pods ?? [])].find(
     ({ namespace }) => namespace !== 'kube-system',
   )?.namespace
   const lines = [
     ...others,
     unlisted > 0 ? `${pluralize(unlisted, 'more problem')} ${isOrAre(unlisted)} not listed.` : '',
-    problems.length && !hasCause ? `This may not be why the job failed. ${describeSearch(scene)}` : '',
-    ...scene.unread.map(({ what, message }) => `Not read, or only in part: ${nameOfList(what)} (${message})`),
-    ...missingLogs(scene, logsOf),
+    problems.length && !hasCause ? `This may not be why the job failed. ${describeSearch(input)}` : '',
+    ...input.unread.map(({ what, message }) => `Not read, or only in part: ${nameOfList(what)} (${message})`),
+    ...missingLogs(input, logsOf),
     example && !hasCause && !logsOf.length
-      ? `For the logs of your pods, name their namespaces: ${askForLogs(scene, example)}`
+      ? `For the logs of your pods, name their namespaces: ${askForLogs(input, example)}`
       : '',
   ]
   return {
@@ -47,8 +47,8 @@ export function reportWorkloads(scene: DiagnosisInput, logsOf: readonly string[]
     hasCause,
     first,
     lines: lines.filter(Boolean),
-    timeline: timelineOf(scene),
-    logs: scene.logs,
+    timeline: timelineOf(input),
+    logs: input.logs,
   }
 }
 

@@ -1,12 +1,12 @@
 import { type Links, NO_LINKS } from '../../../src/decisions/workloads/dependencies.ts'
 import { ownerOf, pathOf } from '../../../src/decisions/workloads/look-up.ts'
-import { aScene, podOf } from './a-scene.ts'
+import { aDiagnosisInput, podOf } from './a-diagnosis-input.ts'
 
 /** A cluster with the Deployment shop/web on these nodes, to which a test adds workloads and links. */
 export function aShop(webNodes: string[]) {
-  const scene = aScene('with-ingress')
+  const input = aDiagnosisInput('with-ingress')
   const links: Links = structuredClone(NO_LINKS)
-  const web = { pod: podOf(scene, 'web'), service: scene.services.find(({ name }) => name === 'web') }
+  const web = { pod: podOf(input, 'web'), service: input.services.find(({ name }) => name === 'web') }
   const place = (name: string, nodes: string[]) =>
     nodes.map((node, at) => {
       links.nodes.push({ name: node, fault: '' })
@@ -15,7 +15,7 @@ export function aShop(webNodes: string[]) {
   web.pod.replicas = place('web', webNodes)
   type Workload = typeof web
   return {
-    scene,
+    input,
     links,
     web,
     /** Adds a Deployment and its Service, which leads to port 8080. */
@@ -28,10 +28,10 @@ export function aShop(webNodes: string[]) {
         namespace,
         name,
         selector: { app: name },
-        clusterIp: `10.43.9.${scene.services.length}`,
+        clusterIp: `10.43.9.${input.services.length}`,
       })
-      scene.pods.push(pod)
-      scene.services.push(service)
+      input.pods.push(pod)
+      input.services.push(service)
       return { pod, service }
     },
     connect: (from: Workload, to: Workload, more = {}) =>

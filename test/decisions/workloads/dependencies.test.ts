@@ -3,7 +3,7 @@ import { gunzipSync } from 'node:zlib'
 import { expect, test } from '@jest/globals'
 import { chooseVictim, findApplication, weakPointsOf } from '../../../src/decisions/workloads/application.ts'
 import { dependenciesOf } from '../../../src/decisions/workloads/dependencies.ts'
-import { aScene } from './a-scene.ts'
+import { aDiagnosisInput } from './a-diagnosis-input.ts'
 import { aShop, type Shop } from './a-shop.ts'
 
 const NODES = ['a', 'b', 'c']
@@ -13,7 +13,7 @@ function find(arrange: (shop: Shop) => unknown, webNodes = NODES) {
   const shop = aShop(webNodes)
   arrange(shop)
   const address = { url: new URL('http://web.shop/'), port: 80, isBalancer: false }
-  const application = findApplication(shop.scene, address, shop.links)
+  const application = findApplication(shop.input, address, shop.links)
   return {
     used: application.parts.slice(1).map(({ owner, foundBy }) => `${owner.split(' ')[1]} by ${foundBy}`),
     others: application.others.map(({ owner }) => owner),
@@ -120,9 +120,9 @@ test('a single database is hit also on a node without a web pod', () => {
 })
 
 test('of two single parts, the one with a volume on its node is hit', () => {
-  const { victim, weak } = find(({ scene, web, add, connect }) => {
-    const { claims, pinnedVolumes } = aScene('job-succeeds-on-retry')
-    Object.assign(scene, { claims, pinnedVolumes })
+  const { victim, weak } = find(({ input, web, add, connect }) => {
+    const { claims, pinnedVolumes } = aDiagnosisInput('job-succeeds-on-retry')
+    Object.assign(input, { claims, pinnedVolumes })
     const db = add('shop/db', ['c'])
     db.pod.claims = ['data']
     connect(web, db)
@@ -135,11 +135,11 @@ test('of two single parts, the one with a volume on its node is hit', () => {
 })
 
 test('a named Service without pods is a dependency', () => {
-  const { scene, links, web, add, mention } = aShop(NODES)
+  const { input, links, web, add, mention } = aShop(NODES)
   const db = add('shop/db', ['c'])
   db.pod.labels = {}
   mention(web, db)
-  expect(dependenciesOf(scene, links, web.pod)).toEqual([{ service: db.service, pods: [], isSeen: false }])
+  expect(dependenciesOf(input, links, web.pod)).toEqual([{ service: db.service, pods: [], isSeen: false }])
 })
 
 // Recorded on one real server with bench/failures/applications.ts, before the pool had carried a request.

@@ -2,23 +2,23 @@ import { describe, expect, test } from '@jest/globals'
 import { judgeCondition } from '../../../src/decisions/workloads/conditions.ts'
 import { errorsIn } from '../../../src/decisions/workloads/log-errors.ts'
 import { workloadSummary } from '../../../src/verify/report/workload-report.ts'
-import { aScene, podOf, reportOn } from './a-scene.ts'
+import { aDiagnosisInput, podOf, reportOn } from './a-diagnosis-input.ts'
 
 // Recorded cases, each with one thing changed.
 
-const aWarning = (scene, more = {}) => ({
+const aWarning = (input, more = {}) => ({
   ...{ kind: 'Widget', namespace: 'shop', name: 'main', uid: 'widget', isWarning: true, count: 1 },
-  ...{ reason: 'Jammed', message: 'the cog is bent', firstAt: scene.now, lastAt: scene.now, ...more },
+  ...{ reason: 'Jammed', message: 'the cog is bent', firstAt: input.now, lastAt: input.now, ...more },
 })
-const aLog = (scene, text: string) => ({
+const aLog = (input, text: string) => ({
   namespace: 'shop',
-  pod: podOf(scene, 'web').name,
+  pod: podOf(input, 'web').name,
   container: 'app',
   previous: false,
   cut: false,
   text,
 })
-const storeOf = (scene) => scene.statuses.find(({ kind }) => kind === 'Store')
+const storeOf = (input) => input.statuses.find(({ kind }) => kind === 'Store')
 
 describe('what objects state', () => {
   test.each([
@@ -41,25 +41,25 @@ describe('what objects state', () => {
     [0, 'Suspect'],
     [600, 'Earlier'],
   ])('a warning that no rule knows is quoted, %i s later as "%s"', (seconds, label) => {
-    const scene = aScene('with-ingress')
-    scene.events.unshift(aWarning(scene, { lastAt: scene.now - seconds }))
-    expect(reportOn(scene)).toMatchObject({
+    const input = aDiagnosisInput('with-ingress')
+    input.events.unshift(aWarning(input, { lastAt: input.now - seconds }))
+    expect(reportOn(input)).toMatchObject({
       hasCause: false,
       first: `${label}: Widget shop/main got the warning Jammed\n  Jammed: the cog is bent`,
     })
   })
 
   test('a warning is over once its object has become ready', () => {
-    const scene = aScene('custom-resource-not-ready')
-    Object.assign(storeOf(scene).conditions[0], { status: 'True', since: scene.now })
-    scene.events.unshift(aWarning(scene, { uid: storeOf(scene).uid }))
-    expect(reportOn(scene).first).not.toMatch(/Jammed|Store/)
+    const input = aDiagnosisInput('custom-resource-not-ready')
+    Object.assign(storeOf(input).conditions[0], { status: 'True', since: input.now })
+    input.events.unshift(aWarning(input, { uid: storeOf(input).uid }))
+    expect(reportOn(input).first).not.toMatch(/Jammed|Store/)
   })
 
   test('an object comes before the owner that passes its failure on', () => {
-    const scene = aScene('custom-resource-not-ready')
-    scene.statuses.push({ ...storeOf(scene), kind: 'Order', uid: 'order', ownerUid: storeOf(scene).uid })
-    expect(reportOn(scene).first).toMatch(/^Order shop\/main/)
+    const input = aDiagnosisInput('custom-resource-not-ready')
+    input.statuses.push({ ...storeOf(input), kind: 'Order', uid: 'order', ownerUid: storeOf(input).uid })
+    expect(reportOn(input).first).toMatch(/^Order shop\/main/)
   })
 
   test.each([
@@ -67,22 +67,22 @@ describe('what objects state', () => {
     ['failed', 'context deadline exceeded', '--timeout'],
     ['pending-upgrade', '', 'is still pending-upgrade'],
   ])('a release that is %s (%s) is a cause beside healthy pods', (status, message, said) => {
-    const scene = aScene('with-ingress')
-    Object.assign(scene.releases[0], { status, message })
-    expect(reportOn(scene)).toMatchObject({ hasCause: true, first: expect.stringContaining(said) })
+    const input = aDiagnosisInput('with-ingress')
+    Object.assign(input.releases[0], { status, message })
+    expect(reportOn(input)).toMatchObject({ hasCause: true, first: expect.stringContaining(said) })
   })
 
   test('a paused rollout is named', () => {
-    const scene = aScene('with-ingress')
+    const input = aDiagnosisInput('with-ingress')
     Object.assign(
-      scene.owners.find(({ name }) => name === 'web'),
+      input.owners.find(({ name }) => name === 'web'),
       { isPaused: true, rollout: { available: 1, updated: 0 } },
     )
-    expect(reportOn(scene).first).toMatch(/0 of 1 pods are updated.*rollout resume/s)
+    expect(reportOn(input).first).toMatch(/0 of 1 pods are updated.*rollout resume/s)
   })
 
   test('without Helm, a missing claim gets no advice about hooks', () => {
-    expect(reportOn(aScene('claim-renamed')).first).not.toMatch(/hook|Helm|not found\. not found/)
+    expect(reportOn(aDiagnosisInput('claim-renamed')).first).not.toMatch(/hook|Helm|not found\. not found/)
   })
 })
 
@@ -94,15 +94,15 @@ describe('logs', () => {
   })
 
   test('a ready pod that has recovered from its errors is no suspect', () => {
-    const scene = aScene('with-ingress')
-    expect(reportOn({ ...scene, logs: [aLog(scene, 'ERROR no database\nconnected')] }).first).not.toContain(
+    const input = aDiagnosisInput('with-ingress')
+    expect(reportOn({ ...input, logs: [aLog(input, 'ERROR no database\nconnected')] }).first).not.toContain(
       'logs errors',
     )
   })
 
   test('a port that the Service does not have is named', () => {
-    const scene = aScene('with-ingress')
-    const { first } = reportOn({ ...scene, logs: [aLog(scene, 'ERROR connect to web:8080 timed out')] })
+    const input = aDiagnosisInput('with-ingress')
+    const { first } = reportOn({ ...input, logs: [aLog(input, 'ERROR connect to web:8080 timed out')] })
     expect(first).toContain('port 8080 of the Service web, which has only 80')
   })
 
@@ -110,97 +110,102 @@ describe('logs', () => {
     ['waits-for-hook', 'logs-of: shop'],
     ['ct-waits-for-hook', "logs-of: '*'"],
   ])('without them, %s says to set %s', (name, setting) => {
-    expect(reportOn({ ...aScene(name), logs: [] }).first).toContain(setting)
+    expect(reportOn({ ...aDiagnosisInput(name), logs: [] }).first).toContain(setting)
   })
 
   test('a database that only a Secret names is followed', () => {
-    const scene = aScene('database-demands-tls')
-    podOf(scene, 'web').containers[0].hosts = []
-    scene.links = {
+    const input = aDiagnosisInput('database-demands-tls')
+    podOf(input, 'web').containers[0].hosts = []
+    input.links = {
       connections: [],
       nodes: [],
       fault: '',
       mentions: [{ owner: 'Deployment shop/web', service: 'shop/db' }],
     }
-    expect(reportOn(scene).first).toContain('It uses Deployment shop/db, which logs')
+    expect(reportOn(input).first).toContain('It uses Deployment shop/db, which logs')
   })
 })
 
 describe('rank', () => {
   test('a wrong port comes before a kill from which the pod has recovered', () => {
-    const scene = aScene('target-port-defaults')
-    const at = scene.now - 3600
+    const input = aDiagnosisInput('target-port-defaults')
+    const at = input.now - 3600
     const end = { exitCode: 137, reason: 'OOMKilled', message: '', startedAt: at - 60, at }
-    Object.assign(podOf(scene, 'web').containers[0], { restarts: 1, startedAt: at, end })
-    const { first, lines } = reportOn(scene)
+    Object.assign(podOf(input, 'web').containers[0], { restarts: 1, startedAt: at, end })
+    const { first, lines } = reportOn(input)
     expect(first).toMatch(/^Service shop\/web/)
     expect(lines).toContainEqual(expect.stringMatching(/^Earlier: .*OOMKilled/))
   })
 
   test('a crash loop comes before a drop that harms nobody', () => {
-    const scene = aScene('statistics-blocked-on-purpose')
-    scene.pods.push(podOf(aScene('waits-for-crashing-database'), 'zdb'))
-    const { first, lines } = reportOn(scene)
+    const input = aDiagnosisInput('statistics-blocked-on-purpose')
+    input.pods.push(podOf(aDiagnosisInput('waits-for-crashing-database'), 'zdb'))
+    const { first, lines } = reportOn(input)
     expect(first).toMatch(/^Deployment shop\/zdb crashes/)
     expect(lines).toContainEqual(expect.stringMatching(/^Suspect: NetworkPolicy/))
   })
 
   test('a crash that the kubelet has forgotten comes from the recording', () => {
-    const scene = aScene('exits-after-a-while')
-    podOf(scene, 'web').containers[0].end = undefined
-    expect(reportOn(scene).first).toContain('the certificate has expired')
+    const input = aDiagnosisInput('exits-after-a-while')
+    podOf(input, 'web').containers[0].end = undefined
+    expect(reportOn(input).first).toContain('the certificate has expired')
   })
 
   test('an upgrade that was rolled back is earlier trouble', () => {
-    const { first, lines } = reportOn(aScene('rolled-back-on-purpose'))
+    const { first, lines } = reportOn(aDiagnosisInput('rolled-back-on-purpose'))
     expect([first, ...lines]).toContainEqual(
       expect.stringMatching(/^Earlier: Deployment shop\/web crash.*rolled back/s),
     )
   })
 
   test('what a drill has named is the cause', () => {
-    const report = reportOn({ ...aScene('with-ingress'), verdict: 'lose-one-server: db has one replica' })
+    const report = reportOn({
+      ...aDiagnosisInput('with-ingress'),
+      verdict: 'lose-one-server: db has one replica',
+    })
     expect(report).toMatchObject({ hasCause: true, first: expect.stringContaining('db has one replica') })
   })
 
   test('a pod of RKE2 that has restarted in a drill is no lead', () => {
-    const scene = aScene('with-ingress')
-    const pod = podOf(scene, 'web')
-    const end = { reason: 'Error', exitCode: 1, message: '', startedAt: scene.now - 200, at: scene.now }
-    scene.pods.push({
+    const input = aDiagnosisInput('with-ingress')
+    const pod = podOf(input, 'web')
+    const end = { reason: 'Error', exitCode: 1, message: '', startedAt: input.now - 200, at: input.now }
+    input.pods.push({
       ...{ ...pod, uid: 'operator', namespace: 'kube-system' },
       owner: { kind: 'Deployment', name: 'cilium-operator' },
-      containers: [{ ...pod.containers[0], restarts: 1, startedAt: scene.now, end }],
+      containers: [{ ...pod.containers[0], restarts: 1, startedAt: input.now, end }],
     })
-    expect(reportOn(scene).first).toContain('cilium-operator')
-    expect(reportOn({ ...scene, verdict: 'db has one replica', hadDrill: true }).problems).toHaveLength(1)
-    expect(reportOn({ ...scene, verdict: 'cilium: not ready' }).problems).toHaveLength(2)
+    expect(reportOn(input).first).toContain('cilium-operator')
+    expect(reportOn({ ...input, verdict: 'db has one replica', hadDrill: true }).problems).toHaveLength(1)
+    expect(reportOn({ ...input, verdict: 'cilium: not ready' }).problems).toHaveLength(2)
   })
 
   test('without a drill, a reboot is a lead after a failed check', () => {
-    const scene = { ...aScene('with-ingress'), verdict: 'etcd: no leader' }
-    scene.events.unshift(aWarning(scene, { kind: 'Node', namespace: '', reason: 'Rebooted' }))
-    expect(reportOn(scene).problems.at(-1)?.title).toContain('Rebooted')
+    const input = { ...aDiagnosisInput('with-ingress'), verdict: 'etcd: no leader' }
+    input.events.unshift(aWarning(input, { kind: 'Node', namespace: '', reason: 'Rebooted' }))
+    expect(reportOn(input).problems.at(-1)?.title).toContain('Rebooted')
   })
 
   test.each(['CgroupV1', 'Rebooted'])(
     'the warning %s of a node that a drill restarted is no lead',
     (reason) => {
-      const scene = { ...aScene('with-ingress'), verdict: 'db has one replica', hadDrill: true }
-      scene.events.unshift(aWarning(scene, { kind: 'Node', namespace: '', reason }))
-      expect(reportOn(scene).problems).toHaveLength(1)
+      const input = { ...aDiagnosisInput('with-ingress'), verdict: 'db has one replica', hadDrill: true }
+      input.events.unshift(aWarning(input, { kind: 'Node', namespace: '', reason }))
+      expect(reportOn(input).problems).toHaveLength(1)
     },
   )
 })
 
 test('without a recording, the warnings of a deleted pod are still quoted', () => {
-  expect(reportOn({ ...aScene('atomic-tag'), history: undefined }).first).toMatch(/^Suspect: .*app:typo/s)
+  expect(reportOn({ ...aDiagnosisInput('atomic-tag'), history: undefined }).first).toMatch(
+    /^Suspect: .*app:typo/s,
+  )
 })
 
 test('the summary has the findings and a timeline, in which text stays text', () => {
-  const scene = aScene('ct-private-image')
-  scene.events.unshift(aWarning(scene, { message: '</details> <img>' }))
-  const summary = workloadSummary('ci', reportOn(scene))
+  const input = aDiagnosisInput('ct-private-image')
+  input.events.unshift(aWarning(input, { message: '</details> <img>' }))
+  const summary = workloadSummary('ci', reportOn(input))
   expect(summary).toMatch(/can’t pull.*What happened.*Helm started.*Helm failed.*Namespace \S+ was deleted/s)
   expect(summary).toMatch(/^ {4}\d\d:\d\d:\d\d {2}Widget shop\/main: <\/details> <img>$/m)
 })

@@ -2,19 +2,19 @@ import { readFileSync } from 'node:fs'
 import { expect, test } from '@jest/globals'
 import { parse } from 'yaml'
 import { FAILURES, HEALTHY } from '../../../bench/failures/cases.ts'
-import { aScene, reportOn } from './a-scene.ts'
+import { aDiagnosisInput, reportOn } from './a-diagnosis-input.ts'
 
 // Each case ran on a real RKE2 with Cilium. `npm run bench -- failures --record` renews what the cluster answered.
 
 test.each(Object.entries(FAILURES))('%s: the first finding is the cause', (name, { cause }) => {
-  const { first } = reportOn(aScene(name))
+  const { first } = reportOn(aDiagnosisInput(name))
   for (const part of cause) expect(first).toContain(part)
 })
 
 test.each(['atomic-crash', 'atomic-tag', 'hook-deleted', 'secret-key', 'command-not-found'])(
   '%s: the first finding is the cause with Helm 4 too',
   (name) => {
-    const { first } = reportOn(aScene(`${name} with Helm 4`))
+    const { first } = reportOn(aDiagnosisInput(`${name} with Helm 4`))
     for (const part of FAILURES[name].cause) expect(first).toContain(part)
   },
 )
@@ -22,7 +22,7 @@ test.each(['atomic-crash', 'atomic-tag', 'hook-deleted', 'secret-key', 'command-
 const SYMPTOMS = { 'api-egress-cidr': [expect.stringContaining('Deployment shop/web crashes')] }
 
 test.each(Object.entries(FAILURES))('%s: nothing else is called a cause', (name) => {
-  const others = reportOn(aScene(name)).problems.slice(1)
+  const others = reportOn(aDiagnosisInput(name)).problems.slice(1)
   // Cases share their cluster, whose busy cores have also let some installations time out.
   const own = others.filter(
     ({ standing, title }) => standing === 'cause' && !title.endsWith('is still starting'),
@@ -35,7 +35,7 @@ const BLIND_HEALTHY = [1, 2]
   .flatMap(([name, { cause }]) => (cause ? [] : name))
 
 test.each([...Object.keys(HEALTHY), ...BLIND_HEALTHY])('%s: no cause, and what was looked at', (name) => {
-  const { hasCause, first, lines } = reportOn(aScene(name))
+  const { hasCause, first, lines } = reportOn(aDiagnosisInput(name))
   expect(hasCause).toBe(false)
   expect([first, ...lines].join()).toMatch(/Looked at: \d nodes?, \d+ pods, .*Hubble/)
 })
@@ -54,5 +54,5 @@ test.each([
   ['policy-hub-b', 'enableServiceLinks'],
   ['streams-b', 'expected an integer'],
 ])('the blind case %s names %s', (name, part) => {
-  expect(reportOn(aScene(name)).first).toContain(part)
+  expect(reportOn(aDiagnosisInput(name)).first).toContain(part)
 })

@@ -8,7 +8,7 @@ import { snapshotSchema } from '../../../src/decisions/workloads/snapshot.ts'
 import { stepIo } from '../../operations/step-io.ts'
 
 const [CLOUD, LAUNCHER] = [1, 2]
-const readScene = jest.fn()
+const readDiagnosisInput = jest.fn()
 const denial = (seconds: number, profile: string, name: string) =>
   `[9.1] audit: type=1400 audit(${seconds}.120:7): apparmor="DENIED" operation="open" class="file" profile="${profile}" name="${name}" pid=7 comm="x"`
 const KERNEL_LOG = [
@@ -36,7 +36,7 @@ const mocks = {
   '../../../src/context/open-context.ts': {
     openContext: () => ({ nodes: async () => ({ servers: [{ state: 'running' }] }) }),
   },
-  '../../../src/operations/frame/read-scene.ts': { readScene },
+  '../../../src/operations/frame/read-diagnosis-input.ts': { readDiagnosisInput },
 }
 for (const [path, module] of Object.entries(mocks)) jest.unstable_mockModule(path, () => module)
 const { endOnCloud } = await import('../../../src/features/local/entry/step/end-on-cloud.ts')
@@ -70,7 +70,7 @@ test.each([
       )
       .set('local-cloud-succeeded', succeeded)
 
-    readScene.mockImplementation(read)
+    readDiagnosisInput.mockImplementation(read)
     await explainFailure({ clusterName: 'c', failed }, stepIo(env).io)
     await endOnCloud(() => explainFailure({ clusterName: 'c', logsOf: [] }, io), io, { ended: true })
     expect(lines.join().includes('kernel log')).toBe(printed)

@@ -19,7 +19,7 @@ import { useAccount } from '../../../src/platform/aws/account.ts'
 import { JobFailure } from '../../../src/runtime/errors.ts'
 import { readInputs } from '../../../src/runtime/inputs.ts'
 import { processMark } from '../../../src/runtime/process-mark.ts'
-import { aScene } from '../../decisions/workloads/a-scene.ts'
+import { aDiagnosisInput } from '../../decisions/workloads/a-diagnosis-input.ts'
 import { startIdleProcess } from '../../idle-process.ts'
 import { fakeCluster } from '../../simulator/fake-cluster.ts'
 import { failing, packedFile } from '../../simulator/nodes/script.ts'
@@ -306,7 +306,7 @@ test('a lease that can’t be released is a warning, and does not fail the job',
   expect(lines.join('\n')).toContain('the lease on pr-42 could not be released')
 })
 
-const PODS = packedFile(JSON.stringify(aScene('readiness-path')))
+const PODS = packedFile(JSON.stringify(aDiagnosisInput('readiness-path')))
 
 test.each([
   ['failure', 'always', true, 0],
@@ -327,7 +327,7 @@ test.each([
   ['readiness-path', true],
   ['ready-pod-logs-errors', false],
 ])('only a cause becomes the annotation: %s', async (name, isCause) => {
-  const answer = packedFile(JSON.stringify(aScene(name)))
+  const answer = packedFile(JSON.stringify(aDiagnosisInput(name)))
   const { lines } = await job({
     settings: { teardown: 'always', 'logs-of': ['shop'] },
     status: 'failure',

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from '@jest/globals'
-import { aScene } from '../../decisions/workloads/a-scene.ts'
+import { aDiagnosisInput } from '../../decisions/workloads/a-diagnosis-input.ts'
 import { packed, packedFile } from '../../simulator/nodes/script.ts'
 import { running } from '../running.ts'
 
@@ -24,9 +24,9 @@ const RUN_ENV = `--check-inputs:run-env 'DB="${SECRET}"'`
 test('the diagnosis has no value of run-env: not in its files, its summary or its cause', async () => {
   const { ok, account, directory } = await running()
   const line = `can't reach postgres://shop:${SECRET}@db\n`
-  const scene = aScene('readiness-path')
+  const input = aDiagnosisInput('readiness-path')
   const logs = [{ namespace: 'shop', pod: 'web', container: 'web', previous: false, cut: false, text: line }]
-  const answer = JSON.stringify({ ...scene, logs }).replaceAll('"name":"web"', `"name":"${SECRET}"`)
+  const answer = JSON.stringify({ ...input, logs }).replaceAll('"name":"web"', `"name":"${SECRET}"`)
   Object.assign(account.scripts, {
     'read-workloads': () => packedFile(answer),
     'node-logs': () => ({ packed: packed(line) }),

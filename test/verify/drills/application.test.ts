@@ -8,7 +8,7 @@ import { etcd } from '../../../src/verify/checks/etcd.ts'
 import { headlineOf } from '../../../src/verify/report/conclusion.ts'
 import { verifyWith } from '../../../src/verify/verify-cluster.ts'
 import { verifyOptions } from '../../../src/verify/verify-inputs.ts'
-import { podOf } from '../../decisions/workloads/a-scene.ts'
+import { podOf } from '../../decisions/workloads/a-diagnosis-input.ts'
 import { aShop, type Shop } from '../../decisions/workloads/a-shop.ts'
 import { packedFile } from '../../simulator/nodes/script.ts'
 import { aCluster } from '../checks/a-cluster.ts'
@@ -26,9 +26,9 @@ const NO_QUORUM = { 'drill-view': () => ({ kubectl: 'refused', containers: 9, en
 async function drill(nodes: string[], inputs = {}, answers = {}, arrange?: (shop: Shop) => unknown) {
   const shop = aShop(nodes.map((node) => `pr-42-${node}`))
   arrange?.(shop)
-  const { scene, links } = shop
+  const { input, links } = shop
   const { replicas } = shop.web.pod
-  const database = podOf(scene, 'db')?.replicas[0].node
+  const database = podOf(input, 'db')?.replicas[0].node
   const seen = {
     leader: servers[0],
     lost: [] as string[],
@@ -48,7 +48,7 @@ async function drill(nodes: string[], inputs = {}, answers = {}, arrange?: (shop
       fails: failsAt(start + at * 100, at),
     }))
   const own = {
-    'read-workloads': () => packedFile(JSON.stringify(scene)),
+    'read-workloads': () => packedFile(JSON.stringify(input)),
     'read-links': () => packedFile(JSON.stringify(links)),
     'await-parts': () => ({ missing: [] }),
     'service-address': () => ({ address: '10.43.0.20', end: true }),

@@ -3,7 +3,7 @@ import { writeFileSync } from 'node:fs'
 import { openContext } from '../../src/context/open-context.ts'
 import { enterJobCloud } from '../../src/features/local/platform/job-cloud.ts'
 import { QUERY } from '../../src/operations/frame/explain-failure.ts'
-import { readScene } from '../../src/operations/frame/read-scene.ts'
+import { readDiagnosisInput } from '../../src/operations/frame/read-diagnosis-input.ts'
 import { findRecording, readJobClusters } from '../../src/platform/github/job-records.ts'
 import { systemClock } from '../../src/runtime/clock.ts'
 import { fileLog } from '../../src/runtime/file-log.ts'
@@ -15,5 +15,5 @@ const recording = required(findRecording(env, readJobClusters(env)[0]?.name ?? '
 const io = { env, log: fileLog(() => {}), clock: systemClock, signal: new AbortController().signal }
 const context = openContext(recording, io)
 const { servers } = await context.nodes()
-const scene = await readScene(context, servers, { ...QUERY, logsOf: recording.logsOf, recording })
-writeFileSync(required(argv[2], 'the file'), JSON.stringify(scene))
+const input = await readDiagnosisInput(context, servers, { ...QUERY, logsOf: recording.logsOf, recording })
+writeFileSync(required(argv[2], 'the file'), JSON.stringify(input))

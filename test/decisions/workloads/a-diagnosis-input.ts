@@ -6,16 +6,16 @@ import { reportWorkloads } from '../../../src/verify/report/workload-report.ts'
 const RECORDED = readRecorded()
 
 /** A copy of what a real cluster answered in a case of `npm run bench -- failures`, for a test to change. */
-export const aScene = (name: string): DiagnosisInput => structuredClone(RECORDED[name])
+export const aDiagnosisInput = (name: string): DiagnosisInput => structuredClone(RECORDED[name])
 
-export const podOf = (scene: DiagnosisInput, owner: string) =>
-  scene.pods.find((pod) => pod.owner.name === owner)
+export const podOf = (input: DiagnosisInput, owner: string) =>
+  input.pods.find((pod) => pod.owner.name === owner)
 
 /** The report of a job with `cloud: local`, or on AWS. */
-export function reportOn(scene: DiagnosisInput, { isLocal = true } = {}) {
+export function reportOn(input: DiagnosisInput, { isLocal = true } = {}) {
   useLocalAdvice(isLocal)
   try {
-    return reportWorkloads(scene, [])
+    return reportWorkloads(input, [])
   } finally {
     useLocalAdvice(false)
   }

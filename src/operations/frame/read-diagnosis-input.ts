@@ -16,7 +16,7 @@ const GRACE_MS = 5_000
 const LINKS = { namespaces: [], withinSeconds: 10 }
 
 /** Reads the cluster's workloads, their dependencies, loaded images and exposed ports. @throws UserError if none of the servers answers */
-export async function readScene(
+export async function readDiagnosisInput(
   context: SnapshotContext & Pick<Context, 'clock'>,
   servers: readonly ClusterNode[],
   query: Omit<WorkloadQuery, 'withTraffic'>,
