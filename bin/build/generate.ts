@@ -17,6 +17,7 @@ import { awsRefusals, nodeMessages } from './known-messages.ts'
 import { checkTable, commandTable, exitCodeTable, groupedInputs, reportFields } from './program-tables.ts'
 import { firstReadme, outputTable, readmeTables, withTables } from './readme-tables.ts'
 import { PICTURE, RECORDING, runPicture } from './run-picture.ts'
+import { startRows } from './start-rows.ts'
 
 /** Leaves a file alone that is up to date, as linters may be reading it. */
 const write = (file: string, text: string) => {
@@ -94,6 +95,7 @@ for (const name of ['heartbeat', 'session', 'verification'])
 for (const [file, text] of Object.entries(iamPolicies())) write(file, text)
 writePart('policies/README.md', 'permissions', permissionTable())
 write(PICTURE, runPicture(readFileSync(RECORDING, 'utf8')))
+writePart('docs/architecture.md', 'phases', startRows())
 writePart('docs/inputs.md', 'inputs', groupedInputs())
 writePart('docs/inputs.md', 'outputs', outputTable(cluster.outputs))
 writePart('docs/command-line.md', 'commands', commandTable())

@@ -30,7 +30,7 @@ export const hasStarted = async (context: ProgressContext): Promise<boolean> =>
   (await readProgress(context)) === 'started'
 
 /** Invalidates the kubeconfig of a cluster that has lost all servers. */
-export const markReplaced = ({ aws, spec }: Pick<Context, 'aws' | 'spec'>): Promise<void> =>
+const markReplaced = ({ aws, spec }: Pick<Context, 'aws' | 'spec'>): Promise<void> =>
   replaceSecret(aws.ssm, { name: names.kubeconfig(spec.clusterName), value: LOST, kmsKey: spec.kmsKey })
 
 /** The error for a cluster whose data is lost: an empty cluster must not take its place. */
@@ -66,4 +66,9 @@ export async function readApiAddress(
       hint: `RKE2 did not write this kubeconfig. Find out who changed the parameter (aws ssm get-parameter-history). To restore the kubeconfig from a server, run ${step('cluster')}.`,
     })
   }
+}
+
+/** A restore onto a cluster that has run before replaces that cluster. */
+export async function markIfReplaced(context: Context): Promise<void> {
+  if (context.changes?.progress === 'started') await markReplaced(context)
 }

@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals'
 import { runPhases } from '../../src/context/phase.ts'
+import { clusterPhases } from '../../src/operations/start/run-start.ts'
 import { bootstrapFirstServer } from '../../src/phases/bootstrap-first-server.ts'
-import { clusterPhases } from '../../src/phases/cluster.ts'
 import { installCilium } from '../../src/phases/install-cilium.ts'
 import { joinServers } from '../../src/phases/join-servers.ts'
 import { provisionNodes } from '../../src/phases/provision-nodes.ts'

@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals'
 import { runPhases } from '../../src/context/phase.ts'
-import { awaitSystemPods } from '../../src/operations/up/await-system.ts'
+import { awaitSystemPods } from '../../src/operations/start/await-system.ts'
 import { bootstrapFirstServer } from '../../src/phases/bootstrap-first-server.ts'
 import { installCilium } from '../../src/phases/install-cilium.ts'
 import { provisionNodes } from '../../src/phases/provision-nodes.ts'

@@ -21,9 +21,8 @@ import { writeKubeconfig } from '../../src/operations/frame/api-access.ts'
 import { reportRunningCluster } from '../../src/operations/frame/delete-with-job.ts'
 import { planCluster } from '../../src/operations/plan/plan-cluster.ts'
 import { scaleCluster } from '../../src/operations/scale/scale.ts'
+import { clusterPhases, runStart } from '../../src/operations/start/run-start.ts'
 import { sweep } from '../../src/operations/sweep/sweep-clusters.ts'
-import { startPhases } from '../../src/operations/up/up.ts'
-import { clusterPhases } from '../../src/phases/cluster.ts'
 import { ensureProtection } from '../../src/phases/lifetime/ensure-protection.ts'
 import { hold } from '../../src/phases/lifetime/hold.ts'
 import { repairRoles } from '../../src/phases/provision/repair-roles.ts'
@@ -294,7 +293,7 @@ async function restoreAndBackUp(cluster: Cluster): Promise<void> {
     balancer: 'none',
     timeout: 600,
   })
-  await runPhases(restore ? startPhases({ restore }) : [], context)
+  await runStart(context, { action: 'provision-nodes', restore })
   await configureBackups(cluster.contextOf({ 'backup-to': 's3://acme' }))
 }
 

@@ -8,7 +8,6 @@ import { volumeName, volumesOn } from '../../decisions/placement/local-volumes.t
 import { isStarting, isUnmanaged, nodeNamed, type Placement } from '../../decisions/placement/placement.ts'
 import { allNodes, type ClusterNode } from '../../decisions/state/nodes.ts'
 import { passOnImages } from '../../features/container-images/phases/load-images.ts'
-import { clusterPhases } from '../../phases/cluster.ts'
 import { installCilium } from '../../phases/install-cilium.ts'
 import { findReadyServer } from '../../phases/join-agents.ts'
 import { readSurvivingNodes } from '../../phases/known-clusters.ts'
@@ -25,6 +24,7 @@ import { pluralize } from '../../runtime/pluralize.ts'
 import type { ReportPaths } from '../../verify/publish-report.ts'
 import type { TrafficInputs } from '../../verify/traffic-inputs.ts'
 import type { Operation, Plan, Planner } from '../frame/operation.ts'
+import { clusterPhases } from '../start/run-start.ts'
 import { guardPaths } from './guard-paths.ts'
 
 type ScaleInputs = Parsed<

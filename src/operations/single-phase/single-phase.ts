@@ -4,24 +4,21 @@ import { type Phases, runPhases } from '../../context/phase.ts'
 import { readRequest } from '../../context/read-spec.ts'
 import { storeSettings } from '../../context/resolve-settings.ts'
 import { settingsOfStep } from '../../context/step-settings.ts'
-import { isIsolated } from '../../decisions/settings/backups.ts'
 import { isUsedBy } from '../../decisions/settings/chain-steps.ts'
 import { parseSettings } from '../../decisions/settings/kept-settings.ts'
 import { RKE2_FILES } from '../../decisions/settings/rke2-faults.ts'
 import { specOf } from '../../decisions/settings/spec.ts'
 import { inheritBackupKeep } from '../../features/backups/phases/inherit-keep.ts'
 import { passOnImages } from '../../features/container-images/phases/load-images.ts'
-import { planImages, withBuiltImages } from '../../features/container-images/phases/with-images.ts'
-import { bootstrapFirstServer } from '../../phases/bootstrap-first-server.ts'
-import { endCordons } from '../../phases/cluster.ts'
-import { installCilium } from '../../phases/install-cilium.ts'
-import { joinAgents } from '../../phases/join-agents.ts'
-import { joinServers } from '../../phases/join-servers.ts'
+import {
+  type ImagePhases,
+  planImages,
+  withBuiltImages,
+} from '../../features/container-images/phases/with-images.ts'
 import { holdOnFailure } from '../../phases/lifetime/hold.ts'
 import { storeRegistries } from '../../phases/nodes/install-on.ts'
 import { tryEnsurePolicies } from '../../phases/provision/ensure-policies.ts'
 import { provisionNodes } from '../../phases/provision-nodes.ts'
-import { finishRemovals } from '../../phases/remove-nodes.ts'
 import { currentCloud } from '../../platform/aws/cloud.ts'
 import type { Chain } from '../../platform/github/job-files.ts'
 import type { Env } from '../../platform/github/job-store.ts'
@@ -29,23 +26,21 @@ import type { ActionIo } from '../../runtime/define-action.ts'
 import type { Given, Parsed } from '../../runtime/inputs.ts'
 import { step } from '../../runtime/next-step.ts'
 import { hasOwnKubeconfig, openApiAccess } from '../frame/api-access.ts'
-import type { Operation, Plan, Work } from '../frame/operation.ts'
-import { finishStart } from '../up/finish-start.ts'
+import type { Operation, Plan } from '../frame/operation.ts'
+import { lastStep } from '../start/last-step.ts'
+import { runStart } from '../start/run-start.ts'
 import { assertJoined, findUnused, keepReplaceable } from './unstarted.ts'
 
-const PHASES_OF = {
+/** What a step does before and after its rows of the start's table, because the next step may have other inputs, or run in another job. */
+const AROUND_ROWS = {
   // Some settings of the first server can't be changed later, so they are stored only once it has started with them.
-  'bootstrap-first-server': [bootstrapFirstServer, storeSettings],
-  'join-servers': [storeIfStarted, finishRemovals, joinServers, endCordons, passOnImages('server')],
-  'join-agents': [storeIfStarted, joinAgents, passOnImages('agent')],
-  'install-cilium': [
-    assertJoined,
-    storeIfStarted,
-    async (context) => isIsolated(context.spec) || runPhases([installCilium], context),
-  ],
-} satisfies Record<string, Phases>
+  'bootstrap-first-server': { before: [], after: [storeSettings] },
+  'join-servers': { before: [storeIfStarted], after: [passOnImages('server')] },
+  'join-agents': { before: [storeIfStarted], after: [passOnImages('agent')] },
+  'install-cilium': { before: [assertJoined, storeIfStarted], after: [] },
+} satisfies Record<string, { before: Phases; after: Phases }>
 
-export type PhaseName = keyof typeof PHASES_OF
+export type PhaseName = keyof typeof AROUND_ROWS
 
 interface PhasePlan extends Plan {
   readonly unused: readonly string[]
@@ -75,25 +70,28 @@ export const singlePhase = (
     return { steps: [], unused, start: isStart ? chain : undefined }
   },
   work({ start, unused }, _, io) {
-    const phases: Phases = [(context) => adaptResources(context, unused), ...PHASES_OF[name]]
+    const isLast = name === 'install-cilium'
+    const { before, after } = AROUND_ROWS[name]
+    const { awaitSystem, ending } = lastStep(io)
     const connect = (context: Context) => connectOnRequest(context, io, { given, isStart: Boolean(start) })
-    const options = { withImages, isNew: Boolean(start?.isNew), waits: true, connect }
-    const work: Work = name === 'install-cilium' ? finishStart(phases, options, io) : { phases }
+    async function runRows(context: Context): Promise<void> {
+      const images = isLast && { images: await planBuiltImages(context) }
+      await runPhases([(own) => adaptResources(own, unused), ...before], context)
+      await runStart(context, { action: name, isNew: Boolean(start?.isNew), awaitSystem, connect, ...images })
+    }
     // Only the post step that runs first still has the lease, so it is the one to say what a failure has left.
     const noteAge = async () => start && io.note({ existedBefore: !start.isLeftOnFailure })
     const passOn = async (context: Context) => passOnSettings(context, env, { step: name, given })
-    return { ...work, phases: [noteAge, ...work.phases, passOn], onFailure: holdOnFailure }
+    return { phases: [noteAge, runRows, ...after, passOn], ...(isLast && ending), onFailure: holdOnFailure }
   },
 })
 
-const withImages = (phases: Phases): Phases => [
-  async (context) => {
-    const built = await withBuiltImages(context, (fault) =>
-      context.log.warning(`${fault}, so it is not loaded. Build it, and run ${step('load-images')}`),
-    )
-    await runPhases((await planImages(built))(phases), context)
-  },
-]
+async function planBuiltImages(context: Context): Promise<ImagePhases> {
+  const built = await withBuiltImages(context, (fault) =>
+    context.log.warning(`${fault}, so it is not loaded. Build it, and run ${step('load-images')}`),
+  )
+  return await planImages(built)
+}
 
 /** The network's checks, the roles and the health checks depend on some settings that this step has replaced. */
 async function adaptResources(context: Context, replaced: readonly string[]): Promise<void> {
@@ -114,7 +112,7 @@ async function connectOnRequest(
 ): Promise<void> {
   if (isStart && currentCloud().endsWithJob) return await openApiAccess(context, io)
   if (!('api-access' in (context.changes?.chosen ?? {}))) return
-  // Chains of release ebf14cc4 give all steps one config, and this step left KUBECONFIG alone.
+  // Older workflows give all steps one config, and rely on this step leaving their KUBECONFIG alone.
   const keeps = hasOwnKubeconfig(io) && 'api-access' in readRequest(given).requested.chosen
   const warn = () =>
     io.log.warning(

@@ -1,6 +1,5 @@
 import type { Context } from '../../context/context.ts'
 import { protectedCluster } from '../../context/destroy.ts'
-import type { Phases } from '../../context/phase.ts'
 import type { KnownSettings } from '../../decisions/settings/kept-settings.ts'
 import { clustersIn, NEVER } from '../../decisions/state/expiry.ts'
 import type { ClusterNodes } from '../../decisions/state/nodes.ts'
@@ -9,7 +8,7 @@ import type { Restore } from '../../features/backups/decisions/restore-faults.ts
 import { assertBucketExists } from '../../features/backups/phases/configure-backups.ts'
 import { inheritBackupKeep } from '../../features/backups/phases/inherit-keep.ts'
 import { prepareRestore } from '../../features/backups/phases/prepare-restore.ts'
-import { planImages } from '../../features/container-images/phases/with-images.ts'
+import { type ImagePhases, planImages } from '../../features/container-images/phases/with-images.ts'
 import type { CopySource } from '../../features/saves/decisions/saved-cluster.ts'
 import { readSurvivingNodes } from '../../phases/known-clusters.ts'
 import { lifecycleFor } from '../../phases/machine-lifecycle.ts'
@@ -24,8 +23,7 @@ import type { Plan, Planner } from '../frame/operation.ts'
 export interface UpPlan extends Plan {
   readonly restore?: Restore | undefined
   readonly copy?: CopySource | undefined
-  /** Adds the loading of container images to phases. */
-  readonly withImages: (phases: Phases) => Phases
+  readonly images: ImagePhases
   /** Whether the cluster was not running before. */
   readonly isNew: boolean
   readonly mayDelete: boolean
@@ -58,7 +56,7 @@ export const upPlanner: Planner<unknown, UpPlan> = {
         `nothing is restored, because ${spec.clusterName} was already restored from ${spec.restoreFrom} and keeps its current data`,
       )
     const isNew = changes?.progress !== 'started'
-    return { steps: [], restore, copy, isNew, withImages: await planImages(context), mayDelete: !wasRestored }
+    return { steps: [], restore, copy, isNew, images: await planImages(context), mayDelete: !wasRestored }
   },
 }
 

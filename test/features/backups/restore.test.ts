@@ -1,11 +1,10 @@
 import { expect, test } from '@jest/globals'
 import { reachesInternet } from '../../../local-cloud/src/simulated-aws/world/egress.ts'
-import { runPhases } from '../../../src/context/phase.ts'
 import { restoredSettings } from '../../../src/features/backups/decisions/restored-settings.ts'
 import { snapshotContent } from '../../../src/features/backups/decisions/snapshot-content.ts'
 import { restoreSnapshot } from '../../../src/features/backups/platform/restore-scripts.ts'
+import { runStart } from '../../../src/operations/start/run-start.ts'
 import { upPlanner } from '../../../src/operations/up/plan-up.ts'
-import { startPhases } from '../../../src/operations/up/up.ts'
 import { checkUnfinished } from '../../../src/phases/unfinished.ts'
 import { readSecret } from '../../../src/platform/aws/parameters.ts'
 import { describeError } from '../../../src/runtime/errors.ts'
@@ -58,7 +57,7 @@ test('a restore closes the network first, and after a failure only continues wit
     )
   }
   const { context, restore } = await cluster.restoreRun({ ...FOREIGN, servers: 1, balancer: 'none' })
-  await expect(runPhases(restore ? startPhases({ restore }) : [], context)).rejects.toFailWith(
+  await expect(runStart(context, { action: 'provision-nodes', restore })).rejects.toFailWith(
     'node-failed',
     /internet: false$/m,
   )

@@ -1,16 +1,15 @@
 import { expect, test } from '@jest/globals'
 import { listExistingResources } from '../../../local-cloud/src/simulated-aws/world/existing-resources.ts'
 import type { Context } from '../../../src/context/context.ts'
-import { runPhases } from '../../../src/context/phase.ts'
 import { names } from '../../../src/decisions/state/names.ts'
 import { sweepImages } from '../../../src/features/machine-images/sweep-images.ts'
 import { copyFaults, settingsForCopies } from '../../../src/features/saves/decisions/copy-settings.ts'
 import { resumeOriginal } from '../../../src/features/saves/phases/resume-original.ts'
 import { saveCluster } from '../../../src/features/saves/save-cluster.ts'
 import { listSaves } from '../../../src/operations/list/list.ts'
+import { runStart } from '../../../src/operations/start/run-start.ts'
 import { cluster as rootAction } from '../../../src/operations/up/definition.ts'
 import { upPlanner } from '../../../src/operations/up/plan-up.ts'
-import { startPhases } from '../../../src/operations/up/up.ts'
 import { provisionNodes } from '../../../src/phases/provision-nodes.ts'
 import { readSecret } from '../../../src/platform/aws/parameters.ts'
 import { describeError } from '../../../src/runtime/errors.ts'
@@ -23,7 +22,7 @@ const SHOP = { name: 'shop', lifetime: 86_400 }
 const COPY = { 'cluster-name': 'copy', from: 'shop' }
 
 const up = async (context: Context) =>
-  runPhases(startPhases(await upPlanner.plan(context, {}, { chosen: {}, names: [] })), context)
+  runStart(context, await upPlanner.plan(context, {}, { chosen: {}, names: [] }))
 const nodesOf = async (context: Context) => Object.values(await context.nodes()).flat()
 const later = (context: Context, hours: number) => ({
   ...context,

@@ -6,7 +6,7 @@ import { undoInterruptedSave } from '../../../src/features/saves/phases/resume-o
 import { findSaves } from '../../../src/features/saves/platform/saves.ts'
 import { saveCluster } from '../../../src/features/saves/save-cluster.ts'
 import { runTeardown } from '../../../src/operations/down/down.ts'
-import { clusterPhases } from '../../../src/phases/cluster.ts'
+import { clusterPhases } from '../../../src/operations/start/run-start.ts'
 import { startMachines } from '../../../src/phases/provision/switch-machines.ts'
 import { tagResources } from '../../../src/platform/aws/leftovers.ts'
 import { systemClock } from '../../../src/runtime/clock.ts'

@@ -5,7 +5,7 @@ import { storeSettings } from '../../../src/context/resolve-settings.ts'
 import { inviteWith } from '../../../src/features/own-machines/phases/invite-machines.ts'
 import { listClusters } from '../../../src/operations/list/list-clusters.ts'
 import { listLines, listOutput, listsOf } from '../../../src/operations/list/tables.ts'
-import { clusterPhases } from '../../../src/phases/cluster.ts'
+import { clusterPhases } from '../../../src/operations/start/run-start.ts'
 import { terminateInstances } from '../../../src/platform/aws/instances.ts'
 import { fakeCluster } from '../../simulator/fake-cluster.ts'
 

@@ -5,8 +5,9 @@ import { AwsFault } from '../../../local-cloud/src/simulated-aws/wire/service.ts
 import type { Context } from '../../../src/context/context.ts'
 import { runPhases } from '../../../src/context/phase.ts'
 import { describeScale, scaleCluster, scalePlanner } from '../../../src/operations/scale/scale.ts'
-import { clusterPhases } from '../../../src/phases/cluster.ts'
+import { clusterPhases } from '../../../src/operations/start/run-start.ts'
 import { joinServers } from '../../../src/phases/join-servers.ts'
+import { provisionNodes } from '../../../src/phases/provision-nodes.ts'
 import { planScale } from '../../../src/phases/remove-nodes.ts'
 import { describeError } from '../../../src/runtime/errors.ts'
 import { assumePolicies, asUser } from '../../phases/role-session.ts'
@@ -79,7 +80,7 @@ test('a run that was killed is finished by the next one, also if that is another
 
 test('machines that a killed run has launched join before others leave', async () => {
   const { scale, members, names, nextRun } = await setUp({ servers: 1, agents: 2 })
-  await runPhases(clusterPhases.slice(0, 1), await nextRun({ servers: 3 }))
+  await runPhases([provisionNodes], await nextRun({ servers: 3 }))
   await scale({ servers: 3, agents: 1 })
   expect([members().length, (await names()).length]).toEqual([3, 4])
   expect(describeScale(await planScale(await nextRun()))).toEqual([])

@@ -2,7 +2,7 @@ import { expect, test } from '@jest/globals'
 import { runPhases } from '../../../src/context/phase.ts'
 import { clusterSpec } from '../../../src/decisions/settings/spec.ts'
 import { planCluster } from '../../../src/operations/plan/plan-cluster.ts'
-import { clusterPhases } from '../../../src/phases/cluster.ts'
+import { clusterPhases } from '../../../src/operations/start/run-start.ts'
 import { provisionNodes } from '../../../src/phases/provision-nodes.ts'
 import { fakeCluster } from '../../simulator/fake-cluster.ts'
 

@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals'
 import { runPhases } from '../../../src/context/phase.ts'
-import { clusterPhases } from '../../../src/phases/cluster.ts'
+import { clusterPhases } from '../../../src/operations/start/run-start.ts'
 import { waitForRecovery } from '../../../src/verify/drills/wait-for-recovery.ts'
 import { verifyWith } from '../../../src/verify/verify-cluster.ts'
 import { fakeCluster } from '../../simulator/fake-cluster.ts'

@@ -1,6 +1,5 @@
 import type { Context } from '../../../context/context.ts'
-import { type Phases, runPhases } from '../../../context/phase.ts'
-import { runTogether } from '../../../platform/nodes/run-together.ts'
+import type { Phases } from '../../../context/phase.ts'
 import { silentLog } from '../../../runtime/log.ts'
 import { thisStep } from '../../../runtime/next-step.ts'
 import { waitFor } from '../../../runtime/wait-for.ts'
@@ -10,13 +9,21 @@ import { checkPlatforms, openImages } from './check-images.ts'
 import { loadImages, PHASE_NAME, passOnImages, readSources } from './load-images.ts'
 import { createUploader } from './upload-image.ts'
 
+/** What a start does for the input `images`. */
+export interface ImagePhases {
+  /** Saves and uploads the images while the machines of a new cluster boot. An existing cluster may have them already. */
+  readonly upload?: Phases[number]
+  readonly load: Phases[number]
+  /** Releases the images' files, also after a failure. */
+  close(): void
+}
+
 /**
- * Checks the input `images`, and returns a function that adds their loading to the phases that bring a cluster up. For a new cluster,
- * the images are saved and uploaded while its machines boot. An existing one may have them already.
+ * Checks the input `images`.
  * @throws UserError if an image is missing, broken, or built for other machines
  */
-export async function planImages(planning: Context): Promise<(phases: Phases) => Phases> {
-  if (!planning.spec.images.length) return (phases) => [...phases, passOnImages()]
+export async function planImages(planning: Context): Promise<ImagePhases> {
+  if (!planning.spec.images.length) return { load: passOnImages(), close() {} }
   const sources = await openImages(planning)
   const platforms = await checkPlatforms(planning, sources)
   const isNew = !(await planning.nodes()).servers.length && !planning.copy
@@ -29,16 +36,13 @@ export async function planImages(planning: Context): Promise<(phases: Phases) =>
     const chosen = choosePlatforms(images, platforms)
     for (const image of chosen) await upload(context, image, chosen)
   }
-  return (phases) => [
-    async (context) => {
-      try {
-        await runTogether(context, [(own) => runPhases(phases, own), uploadEarly])
-        await runPhases([loadImages(sources, upload)], context)
-      } finally {
-        for (const source of sources) source.close()
-      }
+  return {
+    upload: uploadEarly,
+    load: loadImages(sources, upload),
+    close() {
+      for (const source of sources) source.close()
     },
-  ]
+  }
 }
 
 // If no machine comes, the phase that launches it fails long before.
@@ -57,8 +61,8 @@ const awaitFirstMachine = (context: Context) =>
   })
 
 /**
- * Leaves out the images that this machine doesn't have. Between the six actions, a step may build them, and up to release ebf14cc4 these
- * actions did not load them.
+ * Leaves out the images that this machine doesn't have. A step between the six actions may build them, and workflows from before
+ * these actions loaded images may name some that never exist here.
  * @param report gets a line for each
  */
 export async function withBuiltImages(context: Context, report: (fault: string) => void): Promise<Context> {

@@ -41,7 +41,7 @@ const hasOwnAddresses = (spec: ClusterSpec) =>
 /** Gives Services of type LoadBalancer addresses that this machine reaches. */
 export async function createServicePool({ spec, log, runner, nodes }: Context): Promise<void> {
   const { endpoint } = currentAccount()
-  if (!endpoint || hasOwnAddresses(spec)) return
+  if (!currentCloud().isOnThisMachine || !endpoint || hasOwnAddresses(spec)) return
   // With externalTrafficPolicy: Local, only a node that can run the Service's pods answers.
   const all = await nodes()
   const through = exposedNodes(spec, all).map(({ privateIp }) => privateIp)

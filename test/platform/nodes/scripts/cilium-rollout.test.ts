@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals'
 import { runPhases } from '../../../../src/context/phase.ts'
 import { ciliumValues, ciliumValuesHash } from '../../../../src/decisions/cilium/cilium-values.ts'
-import { clusterPhases } from '../../../../src/phases/cluster.ts'
+import { clusterPhases } from '../../../../src/operations/start/run-start.ts'
 import { installCilium } from '../../../../src/phases/install-cilium.ts'
 import { ciliumRollout } from '../../../../src/platform/nodes/cilium-scripts.ts'
 import { fakeCluster } from '../../../simulator/fake-cluster.ts'

@@ -1,0 +1,30 @@
+import type { Context } from '../../context/context.ts'
+import type { ClusterNode } from '../../decisions/state/nodes.ts'
+import { runTogether } from '../../platform/nodes/run-together.ts'
+import { installOn, storePolicies } from './install-on.ts'
+import { awaitCaHash, startAgents, startServers } from './start-joining.ts'
+
+/**
+ * Starts all other nodes of a new cluster as soon as its first server has created the CA. RKE2 itself waits until that server admits them: an
+ * agent asks for its configuration every 5 to 10 s, forever (k3s, pkg/agent/config/config.go, Get), and a server imports its images and then
+ * waits for etcd. The phases that join them then only wait.
+ */
+export async function startOthers(context: Context, first: ClusterNode): Promise<void> {
+  const [balancer, nodes] = await Promise.all([context.balancer(), context.nodes()])
+  // The balancer on the user's own machines gets the first server when that is ready. Without a connection, a server exits.
+  const isLater = context.spec.join === 'serial' || balancer?.joinAddress !== undefined
+  const isRunning = ({ state }: ClusterNode) => state === 'running'
+  const servers = isLater ? [] : nodes.servers.filter(({ name }) => name !== first.name).filter(isRunning)
+  const agents = nodes.agents.filter(isRunning)
+  if (!servers.length && !agents.length) return
+  const [caHash] = await runTogether(context, [
+    (own) => awaitCaHash(own, first),
+    (own) => installOn(own, [...servers, ...agents]),
+    (own) => storePolicies(own, servers),
+  ])
+  const joinTarget = { through: balancer?.joinAddress ?? first.privateIp, caHash }
+  await runTogether(context, [
+    (own) => (servers.length ? startServers(own, servers, joinTarget) : undefined),
+    (own) => (agents.length ? startAgents(own, agents, joinTarget) : undefined),
+  ])
+}
