@@ -60,6 +60,24 @@ describe('the datapath', () => {
     await checkCilium(context, true)
     expect(log()).toMatch(/^warning .*pr-42-agent-1 did not answer, so it is not known/m)
   })
+
+  test.each([
+    ['real', [], true],
+    ['simulated', ['Cilium'], false],
+  ])('a node without an agent of a %s Cilium', async (_, standIns, warns) => {
+    const { context, amend, log } = await running()
+    amend('cilium-agent', (on) => isAgent(on) && { endpoint: '', digest: '' })
+    await checkCilium({ ...context, aws: { ...context.aws, standIns: () => standIns } }, true)
+    expect(/^warning .*no Cilium agent was found on pr-42-agent-1/m.test(log())).toBe(warns)
+  })
+
+  test('servers that are too busy for one probe are waited for', async () => {
+    const { context, amend, ran } = await running({ servers: 3 })
+    const before = ran(/^await-server/).length
+    amend('await-server', () => ran(/^await-server/).length <= before + 3 && { voter: false })
+    await checkCilium(context, true)
+    expect(ran(/^cilium-agent/)).toHaveLength(4)
+  })
 })
 
 describe('drift', () => {
@@ -73,6 +91,15 @@ describe('drift', () => {
       'The agents differ: Cilium runs with the edit on pr-42-agent-1',
     )
     expect(ran(/^restart-cilium/)).toEqual([])
+  })
+
+  test('a comparison that can’t be made is a warning', async () => {
+    const { context, amend, log } = await running()
+    amend('cilium-drift', () => ({ digest: undefined, unknown: 'the Helm release is failed' }))
+    await checkCilium({ ...context, aws: { ...context.aws, standIns: () => [] } }, false)
+    expect(log()).toMatch(
+      /^warning .*not known whether cilium-config was edited: the Helm release is failed/m,
+    )
   })
 
   test('an edit of the HelmChartConfig is named', async () => {

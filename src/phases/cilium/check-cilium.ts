@@ -20,10 +20,17 @@ import { openCilium } from './open-cilium.ts'
  * @throws UserError for an edit, and as `awaitDatapaths`
  */
 export async function checkCilium(given: Context, isNew: boolean): Promise<void> {
-  const cilium = await openCilium({ ...given, log: given.log.scoped('install-cilium') })
+  const cilium = await openCilium({ ...given, log: given.log.scoped('install-cilium') }, { wasReady: true })
   const { context, server } = cilium
   const digest = await assertUnedited(context, server)
-  const stale = findStale(await awaitDatapaths(context, server), digest)
+  const agents = await awaitDatapaths(context, server)
+  const unseen = formatNames(agents.flatMap(({ endpoint, node }) => (endpoint ? [] : node.name)))
+  if (unseen)
+    reportUnknown(
+      context,
+      `no Cilium agent was found on ${unseen}, so it is not known whether Cilium works there`,
+    )
+  const stale = findStale(agents, digest)
   if (!stale || isNew) return
   context.log.warning(
     `Cilium runs with other settings than cilium-config has on ${stale}: restarting its agents`,
@@ -34,12 +41,16 @@ export async function checkCilium(given: Context, isNew: boolean): Promise<void>
   if (still) context.log.warning(`Cilium’s settings on ${still} still differ from cilium-config`)
 }
 
+/** The local cloud's simulated Cilium has no agent and no Helm release to ask. */
+const reportUnknown = ({ aws, log }: Context, message: string) =>
+  aws.standIns().includes('Cilium') ? log.info(message, DETAIL) : log.warning(message)
+
 const findStale = (agents: readonly AskedAgent[], digest: string | undefined) =>
   formatNames(agents.flatMap((one) => (digest && one.digest && one.digest !== digest ? one.node.name : [])))
 
 /** @returns the digest of the settings that were asked for, if that is known */
 async function assertUnedited(context: Context, server: ClusterNode): Promise<string | undefined> {
-  const { runner, log, spec } = context
+  const { runner, spec } = context
   const [[values], [outcome]] = await Promise.all([
     runner.run(readCiliumValues(), [server]),
     runner.run(ciliumDrift(), [server]),
@@ -52,7 +63,7 @@ async function assertUnedited(context: Context, server: ClusterNode): Promise<st
     })
   const drift: Drift = outcome?.ok ? outcome.answer : { unknown: `${server.name} did not answer` }
   if ('unknown' in drift) {
-    log.info(`it is not known whether cilium-config was edited: ${drift.unknown}`, DETAIL)
+    reportUnknown(context, `it is not known whether cilium-config was edited: ${drift.unknown}`)
     return undefined
   }
   if (drift.count) throw editFailure(drift, await askAgents(context, await runningNodes(context), 0))

@@ -16,26 +16,37 @@ export interface Cilium {
   readonly machines: number
 }
 
-/** @throws UserError if no server's API is ready */
-export async function openCilium(context: Context): Promise<Cilium> {
+/**
+ * @param options.wasReady whether a server has answered earlier in this run, so that silent ones are only busy
+ * @throws UserError if no server's API is ready
+ */
+export async function openCilium(context: Context, { wasReady = false } = {}): Promise<Cilium> {
   const { servers, agents } = await settledNodes(context, ['server', 'agent'])
-  const server = await findVoter(context, servers)
+  const server = await findVoter(context, servers, wasReady || servers.length === 1)
   // The mesh in the machines' tags counts, not the inputs of this step.
   const spec = { ...context.spec, ...(server.mesh ? { mesh: server.mesh } : {}) }
   return { context: { ...context, spec }, server, servers, machines: servers.length + agents.length }
 }
 
-/** Finds a server that votes in etcd. A single server is waited for if its RKE2 runs: while it installs its charts, a small machine may answer late. @throws UserError without a voter */
-async function findVoter(context: Context, servers: readonly ClusterNode[]): Promise<ClusterNode> {
+/**
+ * Finds a server that votes in etcd.
+ * @param mayBeBusy waits for a server whose RKE2 runs: while charts are installed, a small machine may answer late
+ * @throws UserError without a voter
+ */
+async function findVoter(
+  context: Context,
+  servers: readonly ClusterNode[],
+  mayBeBusy: boolean,
+): Promise<ClusterNode> {
   const probed = await probeServers(context, servers)
   const voter = probed.find(({ status }) => status.voter)
   if (voter) return voter.node
-  const [only] = servers.length === 1 ? probed : []
-  if (only?.status.unit !== 'active')
+  const busy = mayBeBusy && probed.find(({ status }) => status.unit === 'active')
+  if (!busy)
     throw new UserError('no server’s API is ready', {
       code: 'no-ready-server',
       hint: `Run ${step('bootstrap-first-server')} first.`,
     })
-  await awaitJoined(context, only.node)
-  return only.node
+  await awaitJoined(context, busy.node)
+  return busy.node
 }

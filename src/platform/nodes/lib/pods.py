@@ -100,6 +100,11 @@ def _waiting_reasons(pod: kube.Object) -> list[str]:
     return list(dict.fromkeys(state['waiting'].get('reason', '') for state in states if 'waiting' in state))
 
 
+def is_unpulled(pod: kube.Object) -> bool:
+    """Whether the pull of one of its images has failed."""
+    return any('ImagePull' in reason or 'ErrImage' in reason for reason in _waiting_reasons(pod))
+
+
 def trouble_of(pod: kube.Object) -> str:
     """Why a pod is not ready, by its status alone; empty if it is ready."""
     if kube.is_ready(pod):
@@ -138,7 +143,7 @@ def _kind_of(pod: kube.Object) -> str:
     if crash:
         is_refusal = last_words(crash[1].get('message') or '').startswith('Error: ')
         return 'refused' if is_refusal and crash[1]['exitCode'] == 1 else 'crashed'
-    if any('ImagePull' in reason or 'ErrImage' in reason for reason in _waiting_reasons(pod)):
+    if is_unpulled(pod):
         return 'unpulled'
     return 'restarted' if any(map(end_of, pod.get('status', {}).get('containerStatuses', []))) else 'waiting'
 

@@ -146,8 +146,26 @@ test('crashing agents are reported once per reason, without the log of the helm 
   })
 })
 
+const LONG_AGO = '2020-01-01T00:00:05Z'
+const afterInit = (state) => ({
+  initContainerStatuses: [{ name: 'portmap', state: { terminated: { exitCode: 0, finishedAt: LONG_AGO } } }],
+  containerStatuses: [{ name: 'cilium-agent', state }],
+})
+
 test.each([
   ['have crashed', [{}], true],
+  ['run without getting ready', [afterInit({ running: { startedAt: LONG_AGO } })], true],
+  ['can’t pull their image', [afterInit({ waiting: { reason: 'ImagePullBackOff' } })], true],
+  [
+    'pull their image after an init container',
+    [afterInit({ waiting: { reason: 'PodInitializing' } })],
+    false,
+  ],
+  [
+    'have just started after a long pull',
+    [afterInit({ running: { startedAt: new Date().toISOString() } })],
+    false,
+  ],
   ['have crashed beside a ready one', [{}, { conditions: [{ type: 'Ready', status: 'True' }] }], false],
   ['are on a node that is down', [{ containerStatuses: [] }], false],
 ])('agents with the new values that %s', (_, statuses, isStuck) => {
@@ -160,7 +178,7 @@ test.each([
     }
     return { ...pod, metadata, status: { ...pod.status, ...status } }
   })
-  expect(look(halfDone, operatorIs(), { pods }).stuckSeconds > 0).toBe(isStuck)
+  expect(look(halfDone, operatorIs(), { pods }).stuckSeconds > 86_400).toBe(isStuck)
 })
 
 test('the log is read if a crashed agent has no termination message', () => {

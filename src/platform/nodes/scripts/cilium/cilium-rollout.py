@@ -64,19 +64,25 @@ def probe() -> dict[str, Any]:
         return {**describe({}, {}), 'apiError': str(error)[:200]}
 
 
+def find_stuck_since(pod: kube.Object) -> float | None:
+    """None while it pulls an image or its node is down: that says nothing about the values."""
+    statuses = kube.container_statuses(pod)
+    created = pod['metadata'].get('creationTimestamp')
+    if pods.is_unpulled(pod):
+        return kube.parse_time(created)
+    done = [one.get('state', {}).get('terminated') or {} for one in statuses]
+    if any(one.get('restartCount') or pods.end_of(one).get('exitCode') for one in statuses):
+        # A restart renews the container's own times.
+        passed = [end.get('finishedAt') for end in done if end.get('exitCode') == 0]
+        return max(map(kube.parse_time, [created, *passed]))
+    running = [one['state']['running'] for one in statuses if 'running' in one.get('state', {})]
+    return max((kube.parse_time(run.get('startedAt') or created) for run in running), default=None)
+
+
 def measure_stuck(agents: list[kube.Object]) -> int:
-    """A pod on a node that is down never starts, and says nothing about the values."""
     new = [pod for pod in agents if has_values({'spec': {'template': pod}})]
-    if any(map(kube.is_ready, new)):
-        return 0
-    ends = [
-        pods.end_of(status) or status.get('state', {}).get('running')
-        for pod in new
-        for status in kube.container_statuses(pod)
-    ]
-    starts = [kube.parse_time(pod['metadata'].get('creationTimestamp')) for pod in new]
-    is_unpulled = any(trouble['kind'] == 'unpulled' for trouble in pods.find_troubles(new))
-    return round(time.time() - min(starts)) if any(ends) or is_unpulled else 0
+    times = [since for since in map(find_stuck_since, new) if since is not None]
+    return round(time.time() - min(times)) if times and not any(map(kube.is_ready, new)) else 0
 
 
 def explain_pods() -> kube.Object:
