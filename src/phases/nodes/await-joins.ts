@@ -4,12 +4,13 @@ import { watchCrashes } from '../../decisions/failures/crash-loop.ts'
 import { MIN_EXITS, watchObstacles } from '../../decisions/failures/join-obstacles.ts'
 import type { ClusterNode } from '../../decisions/state/nodes.ts'
 import { BATCH } from '../../platform/nodes/node-runner.ts'
+import { redactSecrets } from '../../platform/nodes/redact-secrets.ts'
 import { anySignal } from '../../runtime/any-signal.ts'
 import { compact } from '../../runtime/compact.ts'
 import { groupBy } from '../../runtime/group-by.ts'
 import { listNodes, shorten } from '../../runtime/name-ranges.ts'
 import { inspectJoins, type Look, type Unjoined } from './inspect-joins.ts'
-import { diagnose, hideSecrets, type JoinDiagnosis, joinFailure, withCrash } from './join-failure.ts'
+import { diagnose, type JoinDiagnosis, joinFailure, withCrash } from './join-failure.ts'
 import { secondsToProbe } from './probe-pace.ts'
 
 /** How to wait for the nodes of one role. */
@@ -129,7 +130,7 @@ function certainOf(missing: readonly Judged[]): Judged[] {
 
 /** A wait for servers has their names in its title. */
 function describeProgress(missing: readonly Judged[], awaited: number): string {
-  const groups = groupBy(missing, ({ lacks, reason }) => compact([lacks, hideSecrets(reason)]).join(': '))
+  const groups = groupBy(missing, ({ lacks, reason }) => compact([lacks, redactSecrets(reason)]).join(': '))
   const areAlike = groups.size === 1 && missing.length === awaited && missing[0]?.lacks
   return shorten(
     [...groups].map(([state, group]) =>

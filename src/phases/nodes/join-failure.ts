@@ -82,7 +82,7 @@ export function joinFailure(
     const names = formatNames(group.map(({ node }) => node.name))
     if (first.tail.trim())
       context.log.info(
-        `The end of RKE2’s log on ${first.node.name}\n${hideSecrets(first.tail.trim())}`,
+        `The end of RKE2’s log on ${first.node.name}\n${redactSecrets(first.tail.trim())}`,
         EXCERPT,
       )
     return toError(first, { names, what, concerns: concernsOf(context, first, othersRun) })
@@ -99,15 +99,12 @@ export function joinFailure(
   return only && !second ? only : new AggregateError(errors)
 }
 
-/** A proxy's address may have its password. */
-export const hideSecrets = (text: string) => redactSecrets(text).replaceAll(/\/\/[^\s/]*@/g, '//***@')
-
 function toError(
   { obstacle, lacks, ruledOut, crashed }: JoinDiagnosis,
   { names, what, concerns }: { names: string; what: string; concerns: readonly Concern[] | undefined },
 ): UserError {
   const { cause, change } = obstacle
-  const evidence = obstacle.evidence.map(hideSecrets)
+  const evidence = obstacle.evidence.map(redactSecrets)
   const because = cause ? `: ${cause}` : lacks && `, still missing: ${lacks}`
   const lines = compact([...evidence, !change && ruledOut && `Ruled out: ${ruledOut}`])
   return new UserError(

@@ -8,6 +8,8 @@ const BY_SHAPE: readonly RegExp[] = [
   // Temporary and long-lived AWS key ids; the secret beside one is caught by its name below.
   /\b(?:AKIA|ASIA)[A-Z0-9]{16}\b/g,
   /\beyJ[\w-]+\.eyJ[\w-]+\.[\w-]+/g,
+  // The credentials in a URL, such as a proxy's.
+  /(\/\/)[^\s/"']+(?=@(?!sha256:))/g,
 ]
 
 /** Secrets in the logs and files of an RKE2 node. */

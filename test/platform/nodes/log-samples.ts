@@ -9,6 +9,7 @@ export const HIDDEN: [string, string, string][] = [
   ['arguments as JSON', '["--etcd-s3-session-token","IQoJb3"]', '["--etcd-s3-session-token","***"]'],
   ['a kubeconfig', 'client-key-data: LS0tLS1CRUdJTg==', 'client-key-data: ***'],
   ['JSON', '{"password":"hunter2","user":"x"}', '{"password":"***","user":"x"}'],
+  ['the password of a proxy', 'via http://ci:hunter2@proxy:3128', 'via http://***@proxy:3128'],
   ['a bearer token', 'Authorization: Bearer abc.def', 'Authorization: ***'],
   ['AWS keys', 'AWS_SECRET_ACCESS_KEY=abc/def ASIAABCDEFGHIJKLMNOP', 'AWS_SECRET_ACCESS_KEY=*** ***'],
   ['a service account token', 'got eyJhbGciOi.eyJpc3Mi.c2ln from it', 'got *** from it'],
