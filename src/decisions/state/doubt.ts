@@ -28,9 +28,20 @@ export interface Doubtful {
   readonly command: string
 }
 
+/**
+ * An argument for the shell that gives a classic load balancer's name as long as that very balancer exists, and is empty afterwards. These have no ID,
+ * and Kubernetes derives the name from the Service's UID, which a restored or copied cluster shares. AWS adds a number of its own to each DNS name.
+ */
+export const classicBalancerName = (dnsName: string, region: string): string =>
+  `"$(aws elb describe-load-balancers --query "LoadBalancerDescriptions[?DNSName=='${dnsName}'].LoadBalancerName" --output text --region ${region})"`
+
 /** The command of the AWS CLI that deletes this resource, and nothing else. */
-export const deletionCommand = (kind: DoubtfulType, id: string, region: string): string =>
-  `aws ${COMMANDS[kind]} ${id} --region ${region}`
+export const deletionCommand = (
+  kind: DoubtfulType,
+  { id, dnsName = '' }: { id: string; dnsName?: string | undefined },
+  region: string,
+): string =>
+  `aws ${COMMANDS[kind]} ${kind === 'classic balancer' ? classicBalancerName(dnsName, region) : id} --region ${region}`
 
 /** Each resource once, with its first reason, in an order in which the commands work. */
 export const inDeletionOrder = (all: readonly Doubtful[]): Doubtful[] =>

@@ -5,11 +5,12 @@ import {
   type DependentInterface,
   dependentOf,
 } from '../../decisions/state/dependents.ts'
+import { classicBalancerName } from '../../decisions/state/doubt.ts'
 import { tagKeys } from '../../decisions/state/tags.ts'
 import type { AwsClients } from '../../platform/aws/clients.ts'
 import {
   type Blocker,
-  classicBalancerExists,
+  findClassicDnsName,
   findListeningBalancers,
   findReferencingRules,
   groupsIn,
@@ -153,7 +154,7 @@ async function usersOfTargetGroups(aws: AwsClients, search: Search, own: Own): P
 
 /** Undefined when the interface belongs to the cluster, or to a deleted load balancer: AWS deletes such an interface by itself. */
 async function toDependent(
-  { elb, classicElb }: AwsClients,
+  { elb, classicElb, region }: AwsClients,
   one: DependentInterface,
   own: ReadonlySet<string>,
 ): Promise<Dependent | undefined> {
@@ -164,10 +165,12 @@ async function toDependent(
   }
   const { name, isClassic } = balancer
   if (own.has(name)) return undefined
-  if (isClassic)
-    return (await classicBalancerExists(classicElb, name))
-      ? { what: `load balancer ${name}`, command: `elb delete-load-balancer --load-balancer-name ${name}` }
-      : undefined
+  if (isClassic) {
+    const dnsName = await findClassicDnsName(classicElb, name)
+    if (!dnsName) return undefined
+    const command = `elb delete-load-balancer --load-balancer-name ${classicBalancerName(dnsName, region)}`
+    return { what: `load balancer ${name}`, command }
+  }
   const arn = (await findBalancerByName(elb, name))?.LoadBalancerArn
   return arn
     ? { what: `load balancer ${name}`, command: `elbv2 delete-load-balancer --load-balancer-arn ${arn}` }

@@ -67,7 +67,7 @@ export async function findDoubtful(
   const describe = async (one: Leftover, kind: DoubtfulType, why: string): Promise<Doubtful> => ({
     ...{ cluster, kind, id: one.id, name: nameOf(one), why },
     usdPerMonth: await monthlyCost(aws, { ...one, kind }),
-    command: deletionCommand(kind, one.id, aws.region),
+    command: deletionCommand(kind, one, aws.region),
   })
   const ofSnapshots = `A snapshot with the tag ${kubernetesTag(cluster).key} may be a backup that somebody needs.`
   return inDeletionOrder(

@@ -79,15 +79,17 @@ export async function findListeningBalancers(
   return found
 }
 
-/** Whether a classic load balancer still exists. Its interfaces remain for some minutes after its deletion. */
-export const classicBalancerExists = async (
+/** The DNS name of a classic load balancer, if that still exists. Its interfaces remain for some minutes after its deletion. */
+export const findClassicDnsName = async (
   client: ElasticLoadBalancingClient,
   name: string,
-): Promise<boolean> =>
-  (await ignoreErrors(
-    ['LoadBalancerNotFound', 'AccessPointNotFound'],
-    client.send(new DescribeLoadBalancersCommand({ LoadBalancerNames: [name] })),
-  )) !== undefined
+): Promise<string | undefined> =>
+  (
+    await ignoreErrors(
+      ['LoadBalancerNotFound', 'AccessPointNotFound'],
+      client.send(new DescribeLoadBalancersCommand({ LoadBalancerNames: [name] })),
+    )
+  )?.LoadBalancerDescriptions?.[0]?.DNSName
 
 /** The cloud provider describes the rules for a network load balancer like this (kubernetes/cloud-provider-aws, aws_loadbalancer.go). */
 const RULE_OF_BALANCER = /^kubernetes\.io\/rule\/nlb\/(?:client|health)=(.+)$/

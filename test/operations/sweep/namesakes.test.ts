@@ -105,7 +105,12 @@ test.each(['down shop', 'sweep'])(
     const { text } = await played.ok(line)
     expect([...neighbourKept()]).toEqual([])
     expect(balancerNames(played)).toEqual(['k8s-theirs-web', 'theirs-classic', 'theirs-nlb'])
-    expect(text).toMatch(/--load-balancer-name theirs-classic.*delete-volume --volume-id vol-0e+/s)
+    // A restored cluster gives its classic load balancers the same names, but AWS gives them new DNS names.
+    const { dnsName } = played.world.classicBalancers.get('theirs-classic')
+    expect(text).toContain(
+      `aws elb delete-load-balancer --load-balancer-name "$(aws elb describe-load-balancers --query "LoadBalancerDescriptions[?DNSName=='${dnsName}'].LoadBalancerName" --output text --region eu-west-1)" --region eu-west-1`,
+    )
+    expect(text).toMatch(/elb delete-load-balancer.*delete-volume --volume-id vol-0e+/s)
   },
 )
 
