@@ -6,7 +6,7 @@ export const title =
   'what the failover recipe costs on a real RKE2, and whether it judges applications rightly'
 
 /**
- * `--rke2 DIR` with a directory for each release, of which the oldest is used. `--sources .,ebf14cc4` takes
+ * `--rke2 DIR` with a directory for each release, of which the oldest is used. `--sources .,COMMIT` takes
  * turns between checkouts or commits, `--runs N` times. `--verdicts` adds the applications that must fail.
  * `--out DIR` gets logs, reports and profiles. `--keep` keeps the cluster after an error or a wrong verdict.
  * Needs root, idle cores, and perf, kubectl and a static busybox on the PATH.

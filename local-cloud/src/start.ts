@@ -162,7 +162,7 @@ const readyOf = (port: number, { rke2, region, artifacts, setup, kubectl }: Star
   artifactUrl: `http://${MIRROR_NAME}/rke2`,
   parts: describeParts(artifacts),
   rke2,
-  // Scripts that were written for release 2db64cd4 or earlier read this field.
+  // Users' older scripts read this field.
   runsWorkloads: rke2 === 'real',
   hasHubble: !artifacts?.releases.some(needsSimulatedCilium),
   controlPlane: setup.description,

@@ -13,7 +13,7 @@ import { settingOf, step } from '../runtime/next-step.ts'
 import type { Context } from './context.ts'
 import { askServers } from './running-versions.ts'
 
-/** Whether a cluster without stored settings has had some. Release 20440be9 and earlier stored none, and did not tag the token like this. */
+/** Whether a cluster without stored settings has had some. Clusters from before settings were stored lack this tag on their token. */
 export const hadSettings = ({ token }: ClusterView): boolean =>
   !token || (tagKeys.startedBy in token && !(`${tagKeys.settings}-1` in token))
 

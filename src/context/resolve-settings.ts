@@ -46,7 +46,7 @@ export interface SettingChanges extends Omit<Desired, 'spec' | 'faults'> {
   readonly wasProtected: boolean
   /** Names of changed values of Cilium. */
   readonly cilium: readonly string[]
-  /** The stored settings; undefined for a new cluster, and for one of release 20440be9 or earlier. */
+  /** The stored settings; undefined for a new cluster, and for one from before settings were stored. */
   readonly stored: string | undefined
   readonly progress: StartProgress
   /** Whether a cluster that looks new may have run, as a server that would know doesn't answer. */
@@ -153,7 +153,7 @@ function assertKeyInRegion(kmsKey: string | undefined, region: string): void {
     ])
 }
 
-/** What a cluster has so far: its own settings, those of release 20440be9 or earlier, or those of the save that it is a copy of. */
+/** What a cluster has so far: its own settings, those recovered from its tags and nodes if it never stored any, or those of the save that it is a copy of. */
 async function readStored(context: Context, chosen: KnownSettings) {
   const { aws, spec } = context
   const [text, nodes, { view }, recorded] = await Promise.all([

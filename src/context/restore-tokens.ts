@@ -44,7 +44,7 @@ export async function restoreTokens(context: Context, tags: Tags): Promise<boole
   if (stored && storedOfAgents) return true
   const tokens = await fetchServerTokens(context, stored ? ofAgents : ofServers)
   if (!tokens) return Boolean(stored)
-  // Up to release 2e1b13ca there was one token, and one parameter.
+  // Clusters with one shared token have one parameter.
   const values = {
     [ofServers]: tokens.token,
     ...(tokens.agentToken !== tokens.token && { [ofAgents]: tokens.agentToken }),

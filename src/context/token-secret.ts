@@ -17,7 +17,7 @@ interface Tokens {
 }
 type Parameters = readonly [token: string, agentToken: string]
 
-/** The tokens of a cluster or a save. Up to release 2e1b13ca, servers and agents shared one. @throws UserError if the servers' token is missing */
+/** The tokens of a cluster or a save. In older clusters, servers and agents share one. @throws UserError if the servers' token is missing */
 export async function readTokens({ aws, spec }: Context, parameters: Parameters): Promise<Tokens> {
   const [token, agentToken] = await Promise.all(parameters.map((name) => readSecret(aws.ssm, name)))
   if (!token)

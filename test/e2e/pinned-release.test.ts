@@ -2,6 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, test } from '@jest/globals'
+import { SHORT_SMOKE } from '../compat/release-commits.ts'
 import { runAction } from '../run-action.ts'
 import { isInHistory, unpackRelease } from '../sequences/releases.ts'
 import { type Cloud, FAST, startCloud } from './cloud.ts'
@@ -9,7 +10,7 @@ import { type Cloud, FAST, startCloud } from './cloud.ts'
 // Unlike fake machines, sandboxes run the scripts that an earlier release sends, and the conformance tests that it names.
 
 /** The last release with the earlier tests of `conformance: smoke`. */
-const RELEASE = '5a10d0e6'
+const RELEASE = SHORT_SMOKE
 const hasHistory = isInHistory(RELEASE)
 const runOrSkip = hasHistory ? test : test.skip
 

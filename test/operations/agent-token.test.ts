@@ -1,4 +1,5 @@
 import { expect, test } from '@jest/globals'
+import { SHARED_TOKEN } from '../compat/release-commits.ts'
 import { ONE, start } from './running.ts'
 
 // Fake machines fail the test if they join with another token than their datastore has.
@@ -30,8 +31,8 @@ test('a copy and a restore have both tokens of their original, and new agents jo
   expect(copy.text + restore.text).not.toContain(SHARED)
 })
 
-test('a cluster of 2e1b13ca keeps its one role and token, and so do the tokens of its copy and restore', async () => {
-  const played = await start({ from: '2e1b13ca-small' })
+test('an older cluster keeps its one role and token, and so do the tokens of its copy and restore', async () => {
+  const played = await start({ from: `${SHARED_TOKEN}-small` })
   const { ok, world } = played
   await ok('verify shop')
   await ok('backup shop --backup-to s3://acme')

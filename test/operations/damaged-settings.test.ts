@@ -90,7 +90,7 @@ const ADMISSION = `--pod-security '${JSON.stringify({
   ],
 })}'`
 
-// Release 2db64cd4 leaves the key out in a backup, and stores null in an up.
+// An earlier release leaves the key out in a backup, and stores null in an up.
 test.each([undefined, null])(
   'an admission file that is stored as %s is reported until it is given again',
   async (value) => {

@@ -1,5 +1,6 @@
 import { expect, test } from '@jest/globals'
 import { entries } from '../../src/decisions/settings/inputs.ts'
+import { HASHED_SETTINGS, SHARED_TOKEN } from '../compat/release-commits.ts'
 import { ONE, running, start } from './running.ts'
 
 type Played = Awaited<ReturnType<typeof start>>
@@ -158,7 +159,7 @@ test.each(Object.entries({ APPLIED, REPORTED, REPORTED_TOO }))(
   },
 )
 
-test.each(['2e1b13ca-small', '20440be9-small'])(
+test.each([`${SHARED_TOKEN}-small`, `${HASHED_SETTINGS}-small`])(
   'a cluster of an earlier release gets each setting, or the run says why not: %s',
   async (from) => {
     const names = ['network', 'registries', 'audit-policy', 'pod-security', 'kms-key', 'node-setup', 'tags']

@@ -1,5 +1,6 @@
 import { expect, test } from '@jest/globals'
 import { AwsFault } from '../../local-cloud/src/simulated-aws/wire/service.ts'
+import { SHARED_TOKEN } from '../compat/release-commits.ts'
 import { documentedCalls, LINES, operationsOf, playUntil, refusalOf, warningsOf } from './aws-calls.ts'
 import { running, start } from './running.ts'
 
@@ -63,7 +64,7 @@ test('a ready server that fails HTTPS checks brings TCP checks back for good', a
 })
 
 test('verdicts from before the switch to HTTPS don’t count', async () => {
-  const { ok, wait, world } = await start({ from: '2e1b13ca-groups' })
+  const { ok, wait, world } = await start({ from: `${SHARED_TOKEN}-groups` })
   world.speed = 1
   await wait('10m')
   world.faults.inject({ name: 'https-check-fails', count: 2 })

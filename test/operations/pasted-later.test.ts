@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from '@jest/globals'
+import { SHARED_TOKEN } from '../compat/release-commits.ts'
 import { commandsIn } from '../security/usage.ts'
 import { isChange } from '../simulator/play.ts'
 import { SIX } from '../simulator/process/run-job.ts'
@@ -185,7 +186,7 @@ test('the command that creates a default VPC has the region', async () => {
 })
 
 test('a cluster of an earlier release needs no new tag for it', async () => {
-  const played = await start({ from: '2e1b13ca-small' })
+  const played = await start({ from: `${SHARED_TOKEN}-small` })
   await played.refused('down shop --as-of 2026-12-24', 'cluster-replaced')
   await played.ok(`down shop ${asOf(played)}`)
   expect(played.machines()).toEqual([])

@@ -76,7 +76,7 @@ test('plan finds nothing missing or unclear under either role, with any teardown
     }
 })
 
-test('the stack of c687163b limits neither the size nor the age of a cluster', async () => {
+test('a stack without a budget limits neither the size nor the age of a cluster', async () => {
   const { actAs, ok, wait, names } = await withStack({}, {}, earlierTemplate())
   actAs(PULL_REQUEST)
   await ok(`up pr-1 ${ONE} --agent-instance-type m6i.2xlarge --volume-size 200 --ttl 7d`)
@@ -90,7 +90,7 @@ test('the stack of c687163b limits neither the size nor the age of a cluster', a
   expect(names()).toEqual(['pr-1-agent-1', 'pr-1-server-1'])
 })
 
-test('after an update of the stack of c687163b, up warns about a cluster that is too old already', async () => {
+test('after an update of a stack without a budget, up warns about a cluster that is too old already', async () => {
   const { actAs, ok, wait, update } = await withStack({}, {}, earlierTemplate())
   actAs(PULL_REQUEST)
   await ok(`up pr-1 ${ONE} --agent-instance-type m6i.2xlarge --volume-size 200 --ttl 7d`)
@@ -101,7 +101,7 @@ test('after an update of the stack of c687163b, up warns about a cluster that is
   await ok('down pr-1')
 })
 
-test('the account’s own key for disks needs an update of the stack of c687163b', async () => {
+test('the account’s own key for disks needs an update of an older stack', async () => {
   const { actAs, ok, run, world, update } = await withStack({}, {}, earlierTemplate())
   actAs(MAIN)
   world.ebsKeys.set(world.region, keyOf(world).replace(/\/.*/, '/company'))

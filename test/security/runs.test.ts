@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { gunzipSync, gzipSync } from 'node:zlib'
 import { expect, test } from '@jest/globals'
+import { SHARED_TOKEN } from '../compat/release-commits.ts'
 import { dockerFiles, imageOf, writeArchive } from '../features/container-images/make-archive.ts'
 import { ONE } from '../operations/running.ts'
 import { flows } from '../phases/policy-flows.ts'
@@ -81,8 +82,8 @@ test('an explicit key wins, and a key of another region is not used', async () =
   expect([keyOfToken(world, 'a'), keyOfToken(world, 'b')]).toEqual([other, 'alias/aws/ssm'])
 })
 
-test('the new role runs a cluster of 2e1b13ca, and changes its role once that has the boundary', async () => {
-  const { actAs, ok, run, world, names } = await withStack({ from: '2e1b13ca-small' })
+test('the new role runs a cluster from before the boundary, and changes its role once that has the boundary', async () => {
+  const { actAs, ok, run, world, names } = await withStack({ from: `${SHARED_TOKEN}-small` })
   actAs(MAIN)
   for (const line of ['verify shop', 'scale shop --agents 2', 'upgrade shop --rke2-version v1.35'])
     await ok(line)
@@ -97,9 +98,11 @@ test('the new role runs a cluster of 2e1b13ca, and changes its role once that ha
   expect([names(), boundariesOf(world).size]).toEqual([[], 0])
 })
 
-test('a role with the policies of 2e1b13ca runs what it ran, and plan warns about it', async () => {
-  const { actAs, ok, iam, wait, names } = await withStack({ from: '2e1b13ca-small' })
-  const released = gunzipSync(readFileSync('test/fixtures/releases/2e1b13ca-policies.json.gz')).toString()
+test('a role with the oldest policies runs what it ran, and plan warns about it', async () => {
+  const { actAs, ok, iam, wait, names } = await withStack({ from: `${SHARED_TOKEN}-small` })
+  const released = gunzipSync(
+    readFileSync(`test/fixtures/releases/${SHARED_TOKEN}-policies.json.gz`),
+  ).toString()
   const files = JSON.parse(released.replaceAll('BUCKET', 'acme'))
   const roles = {
     deploy: ['deploy'],

@@ -1,3 +1,4 @@
+import { HASHED_SETTINGS } from '../compat/release-commits.ts'
 import { lineOf, parseLine } from '../simulator/command-line.ts'
 import { observe, type Seen } from '../simulator/observe.ts'
 import { isChange, type Play, play, type Result } from '../simulator/play.ts'
@@ -392,7 +393,9 @@ export async function checkSequence(
     session.transcript.push(
       `rke2-action ${RECORDED[from]}  # by an earlier release: play({ from: '${from}' })`,
     )
-    Object.assign(session.requests['shop'] ?? {}, { groupsOnlyOnAgents: from === '20440be9-groups' })
+    Object.assign(session.requests['shop'] ?? {}, {
+      groupsOnlyOnAgents: from === `${HASHED_SETTINGS}-groups`,
+    })
     session.covered.add(`from ${from.replace(/-.*/, '')}`)
   }
   const repeatable = await checkSteps(session, {

@@ -1,4 +1,5 @@
 import fc, { type Arbitrary } from 'fast-check'
+import { NO_BUDGET, SHARED_TOKEN } from '../compat/release-commits.ts'
 import { lineOf, parseLine } from '../simulator/command-line.ts'
 import { BUILDS, CONFIG_FILE } from '../simulator/user-files.ts'
 import { CREATED } from './invariants/nothing-left.ts'
@@ -183,7 +184,7 @@ const loseQuorum = fc.record({
 })
 const shutDown = fc.record({ shutDown: fc.constantFrom(['shop-server-1'], ['shop-agent-1']) })
 const pinned = fc.record({
-  release: fc.constantFrom('2e1b13ca', 'c687163b'),
+  release: fc.constantFrom(SHARED_TOKEN, NO_BUDGET),
   pinned: fc.constantFrom('backup shop --backup-to s3://acme', 'scale shop --dry-run', 'up shop'),
 })
 const follow = fc.record({ follow: fc.nat(LAST_ADVICE) })

@@ -2,6 +2,7 @@ import { execFileSync, spawnSync } from 'node:child_process'
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { HASHED_SETTINGS, SHARED_TOKEN, WITH_COMMAND_LINE } from '../compat/release-commits.ts'
 import { writeRecording } from '../simulator/account/recording.ts'
 import { play } from '../simulator/play.ts'
 import { loadProgram, type Program } from '../simulator/process/load-program.ts'
@@ -15,22 +16,13 @@ const CLUSTERS = {
 
 /** By the name of its fixture, the command with which an earlier release has made a cluster. */
 export const RECORDED: Readonly<Record<string, string>> = Object.fromEntries(
-  ['20440be9', '2e1b13ca'].flatMap((release) =>
+  [HASHED_SETTINGS, SHARED_TOKEN].flatMap((release) =>
     Object.entries(CLUSTERS).map(([name, line]) => [`${release}-${name}`, line]),
   ),
 )
 
 /** The releases that have a command line, oldest first. */
-export const RELEASES = [
-  '20440be9',
-  '2e1b13ca',
-  'c687163b',
-  '2db64cd4',
-  'ebf14cc4',
-  '5a10d0e6',
-  '6f61df20',
-  '0e3db500',
-]
+export const RELEASES = WITH_COMMAND_LINE
 
 /** Whether Git has this release. A shallow clone and an unpacked archive don't. */
 export const isInHistory = (release: string): boolean =>

@@ -1,3 +1,4 @@
+import { HASHED_SETTINGS, SHARED_TOKEN } from '../compat/release-commits.ts'
 import { CONFIG_FILE } from '../simulator/user-files.ts'
 import type { Sequence } from './sequence.ts'
 
@@ -18,7 +19,7 @@ export const OPERATIONS = [
   ...['uses provision-nodes', 'uses bootstrap-first-server', 'uses join-servers', 'uses join-agents'],
   ...['uses install-cilium', 'reset-members', 'upgrade-rke2', 'restore-snapshot', 'drain-node', 'leave-etcd'],
   ...['up --config', 'load', 'exec', 'node-setup', 'invite', 'restore-machine', 'powered off', 'faults'],
-  ...['from 20440be9', 'from 2e1b13ca', 'SIGINT', 'SIGKILL', 'drift', 'together'],
+  ...[`from ${HASHED_SETTINGS}`, `from ${SHARED_TOKEN}`, 'SIGINT', 'SIGKILL', 'drift', 'together'],
   ...['time', 'restore', 'jobs', 'kill'],
 ]
 

@@ -5,7 +5,7 @@ import { forAct, writeWorkflow } from './repositories.ts'
 import { SIX } from './six-steps.ts'
 import { type Stubbed, startStubbed } from './stubbed.ts'
 
-// Copies of 6f61df20's workflows, which have changed since. test/compat/earlier-workflows.test.ts checks the permissions of all.
+// Copies of released workflows, which have changed since. test/compat/earlier-workflows.test.ts checks the permissions of all.
 
 let stubbed: Stubbed
 

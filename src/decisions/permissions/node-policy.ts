@@ -126,7 +126,7 @@ export function nodePolicy(
   })
 }
 
-/** Releases up to 2db64cd4 replace these by their Sid. */
+/** Earlier releases find these statements by their Sid, and replace them. */
 function backupStatements({ cluster, partition }: ArnScope, { backupTo }: NodeNeeds): object[] {
   const { bucket, key: folder = '' } = backupFolder(backupTo, cluster) ?? {}
   const statements = bucket ? snapshotStatements({ bucket, folder }, partition) : []

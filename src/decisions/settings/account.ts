@@ -60,7 +60,7 @@ export const accountSettings = {
     onChange: NEW_CLUSTER,
     actions: ['invite-machines', 'provision-nodes', 'bake-image'],
     inCopy: 'free',
-    // Release 2e1b13ca stored none.
+    // Older stored settings have no value for it.
     stored: { isUnusedIfMissing: true },
   },
   'metadata-hop-limit': {

@@ -5,7 +5,7 @@ import { isOfKind } from '../values/value-kinds.ts'
 import { entries, findEntry } from './inputs.ts'
 import { defaults, readSetting } from './spec.ts'
 
-/** The value of a setting that a cluster has, but that can't be found out: release 20440be9 stored only hashes, and 4597c52 nothing. */
+/** The value of a setting that a cluster has, but that can't be found out: the oldest clusters have only hashes of their settings, or nothing. */
 export const UNKNOWN = Symbol('unknown')
 
 /** Settings by name. One that is undefined is not used; one that is missing was never set. */
@@ -39,7 +39,7 @@ export const isSame = (one: unknown, other: unknown): boolean =>
 export const unknownIn = (settings: KnownSettings): string[] =>
   Object.keys(settings).filter((name) => settings[name] === UNKNOWN)
 
-/** The settings as they are stored. Release 2e1b13ca ignores the keys `unknown` and `pending`. */
+/** The settings as they are stored. Their oldest readers ignore the keys `unknown` and `pending`. */
 export function settingsText(settings: KnownSettings, pending: readonly KnownSettings[] = []): string {
   const lists = Object.entries({ unknown: unknownIn(settings), pending: pending.map(toJson) })
   return asciiJson({
@@ -86,7 +86,7 @@ const fromJson = (values: KnownSettings): KnownSettings =>
   Object.fromEntries(
     Object.entries(values).flatMap(([name, value]) => {
       if (!Object.hasOwn(entries, name)) return []
-      // A setting with a default can't be unused: release 2e1b13ca stored null for an unknown value.
+      // A setting with a default can't be unused: older stored settings have null for an unknown value.
       if (value === null) return [[name, defaults()[name] === undefined ? undefined : UNKNOWN]]
       const setting = readSetting(name, value)
       return 'value' in setting ? [[name, setting.value]] : []

@@ -9,7 +9,7 @@ type IsJobFile = (word: string) => boolean
 
 /**
  * Scripts of `node-setup` that would fail on the nodes, or whose work would be lost. These rules are not in the schema, because that also reads
- * stored settings, and would drop what release c687163b accepted.
+ * stored settings, and would drop values that existing clusters have.
  */
 export const setupFaults = (given: SetupSettings, isJobFile: IsJobFile): InputError[] =>
   scriptFaults(given, (script) => {

@@ -12,7 +12,7 @@ const budgetSchema = z.object({
   volumeSize: amount,
   vpc: z.string().transform((id) => (id === 'any' ? undefined : id)),
   ecr: z.stringbool(),
-  // The stacks of release 2db64cd4 have no limits for load balancers.
+  // Older stacks have a budget without limits for load balancers.
   publicBalancer: z.stringbool().default(true),
   balancerSubnets: z
     .string()

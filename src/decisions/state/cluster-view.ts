@@ -96,7 +96,7 @@ export function withHold<View extends ClusterView>(view: View, other: TimeReadin
   return { ...view, hold, heldUntil: timerOfHold(hold) }
 }
 
-/** A guess, as for `Jan 10 2027`, may keep machines running longer, as it did up to release 6f61df20. */
+/** A guess, as for `Jan 10 2027`, may keep machines running longer: existing clusters may rely on such a tag. */
 const timerOfHold = (hold: TimeReading): number =>
   latestTime(timeIn(hold) ?? Number.NaN, hold.state === 'unreadable' ? Date.parse(hold.text) : Number.NaN)
 

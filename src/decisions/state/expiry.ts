@@ -95,7 +95,7 @@ function mergeMarks(a: ExpiryMark, b: ExpiryMark): ExpiryMark {
   return { state: 'unmarked' }
 }
 
-/** The expiry of a protected cluster. Timers and the sweeps of release 2e1b13ca and earlier respect it too, and it needs no other permission. */
+/** The expiry of a protected cluster. Timers, and sweeps that don't know `protect`, respect it too, and it needs no other permission. */
 export const NEVER = Date.parse('9999-12-31T23:59:59Z')
 
 interface Lifetime {

@@ -16,7 +16,7 @@ export const leaseText = z.object({
   seconds: z.number().int().positive(),
   /** The process that wrote it; empty if unknown. */
   process: z.string(),
-  /** The job that wrote it, if known. Releases up to 20440be9 never write it, and those up to ebf14cc4 not on GitHub. */
+  /** The job that wrote it, if known. Older leases lack it, especially those written on GitHub. */
   job: z.string().optional(),
   /** Its job has only loaded images or taken backups, which other jobs of the run may do too. */
   shared: z.boolean().optional(),

@@ -32,7 +32,7 @@ export const names = {
   kubeconfig: (cluster: string) => `${OWN_PATH}${cluster}/kubeconfig`,
   // Outside the path that nodes may read and write. A cluster's name can't contain a dot.
   settings: (cluster: string) => `${OWN_PATH}settings.${cluster}`,
-  /** A copy of the settings that release 2e1b13ca drops when it stores the others. */
+  /** A copy of the settings that their oldest writers don't know, and drop when they store the others. */
   newerSettings: (cluster: string) => `${OWN_PATH}settings.${cluster}/newer`,
   /** The id of the save that a copy comes from, until the copy has started. */
   copySource: (cluster: string) => `${OWN_PATH}settings.${cluster}/copy`,

@@ -48,7 +48,7 @@ export interface ClusterNode {
   readonly state: 'pending' | 'running' | 'stopping' | 'stopped'
   /** The exact RKE2 version of the cluster: v1.35.4+rke2r1. */
   readonly rke2Version: string
-  /** How many machines the cluster should have had when this one was launched; undefined for machines from before release 4597c52. */
+  /** How many machines the cluster should have had when this one was launched; undefined for machines without these tags. */
   readonly wanted?: MachineCounts
   /** When the sweep may delete it, in milliseconds since the epoch. */
   readonly expiresAt: number

@@ -37,7 +37,7 @@ export const tagKeys = {
   saving: 'rke2-action:saving',
   /** On the machines of a copy, whose nodes keep the names of the original: the prefix of those names. */
   nodePrefix: 'rke2-action:node-prefix',
-  /** On a machine whose shutdown timer waits after a boot, so that a run can move it. Timers up to release 2e1b13ca don't. */
+  /** On a machine whose shutdown timer waits after a boot, so that a run can move it. The timer of a machine without this tag doesn't. */
   timerWaits: 'rke2-action:timer-waits',
   /** On a machine: what `protect` has switched on in EC2. Only that is switched off again. */
   protection: 'rke2-action:protection',
@@ -57,7 +57,7 @@ export const tagKeys = {
   cancelledAt: 'rke2-action:cancelled-at',
   /** When a sweep first saw the cluster without an expiry. */
   markedAt: 'rke2-action:marked-at',
-  /** On the parameter of the join token, with suffixes -1, -2 …: hashes of the cluster's settings, which release 20440be9 wrote. */
+  /** On the parameter of the join token, with suffixes -1, -2 …: hashes of the settings, in clusters from before those were stored. */
   settings: 'rke2-action:settings',
 } as const
 

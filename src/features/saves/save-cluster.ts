@@ -201,7 +201,7 @@ function awaitImages(context: Context, { id, name, nodes }: Begun, what: 'snapsh
     try {
       return showsProgress ? `${await fetchSnapshotProgress(aws.ec2, ids)}% copied, ` : ''
     } catch (error) {
-      // The policies of release 2e1b13ca deny the call, and hours of denied calls set off alarms.
+      // Older policies deny the call, and hours of denied calls set off alarms.
       showsProgress = awsCode(error) !== 'UnauthorizedOperation'
       return ''
     }

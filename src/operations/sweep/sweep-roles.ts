@@ -29,7 +29,7 @@ export async function sweepRoles(
   const swept: string[] = []
   // Roles first, which empties their profiles.
   for (const find of [findOwnRoles, findOwnProfiles]) {
-    // The policy of release c687163b may not list profiles. If roles can't be listed either, the search for clusters reports that.
+    // An older policy may not list profiles. If roles can't be listed either, the search for clusters reports that.
     for (const entity of (await ignoreErrors(['AccessDenied'], find(aws.iam)).catch(fail)) ?? []) {
       const why = whyStray(entity, { region: aws.region, now: clock.now(), limit })
       if (!why) warnIfUnreadable(context, entity, clusters)

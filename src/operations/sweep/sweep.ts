@@ -44,7 +44,7 @@ export async function runSweep(
   if (failures.length) throw new AggregateError(failures)
 }
 
-/** The output `report`. Workflows read its keys: `fate` and `stood` are the names up to release 2e1b13ca. */
+/** The output `report`. Workflows read its keys: `fate` and `stood` are earlier names that stay as aliases. */
 const toReport = (swept: SweptCluster) => ({
   name: swept.name,
   decision: swept.decision,

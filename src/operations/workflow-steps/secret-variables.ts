@@ -23,7 +23,7 @@ const COMMENT = /\s#.*$/s
 const ONE_LINE = 'A value must fit on one line: encode it with base64 -w0, and decode it in your command'
 
 /**
- * Lines of a .env file. After `NAME=`, the value is the rest of the line, as in Docker's env files and in release 6f61df20. Lines that
+ * Lines of a .env file. After `NAME=`, the value is the rest of the line, as in Docker's env files, and as existing secrets expect. Lines that
  * both refuse, with `export` or a space before `=`, lose their quotes and comments. A fault never quotes a line.
  */
 const secretVariables = z.string().transform((text, context): SecretVariable[] => {

@@ -166,7 +166,7 @@ export async function keepUntil(
   const missed = await moveTimers(context, due, permit.script(heldUntil))
   await tagAllBut(idsOf(missed))
   // These would look moved. With an earlier tag, `list` warns, and the run that starts them moves their timers.
-  // A machine of release 2e1b13ca or earlier is then refused, which takes more than a suspicion.
+  // A machine whose timer doesn't wait after a boot is then refused, which takes more than a suspicion.
   const hidden = idsOf(missed.filter((node) => node.expiresAt === move.to && (node.timerWaits || staleTimer)))
   if (suspected && suspected < move.to && hidden.length)
     await tag((id) => hidden.includes(id), permitExpiry({ from: suspected, to: suspected }).tags)

@@ -153,7 +153,7 @@ async function removalObstacles({ aws }: Context, instances: readonly ClusterNod
   for (const node of instances) {
     const { name, instanceId } = node
     const unlocks = isLockedByUs(node) && (await tryUnlocking(aws.ec2, instanceId)).allowed === true
-    // The policies of release 2e1b13ca don't allow this. Then the error of the termination has the same command.
+    // Older policies don't allow this. Then the error of the termination has the same command.
     const commands = await ignoreErrors(
       ['UnauthorizedOperation'],
       findProtections(aws.ec2, instanceId, { unlocks }),

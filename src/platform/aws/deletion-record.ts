@@ -19,7 +19,7 @@ export interface DeletionRecord {
 
 export const NO_RECORD: DeletionRecord = { ids: [], parts: [] }
 
-// Up to release 0e3db500 a record also had guesses. Those releases read every part, whatever its name.
+// Older records also have guesses. The releases that wrote them read every part, whatever its name.
 const PROVEN = 'proven-'
 
 const partSchema = z.array(z.string())

@@ -8,8 +8,8 @@ import { readSecret, writeSecret } from './parameters.ts'
 export const PART_SIZE = 4096
 
 /**
- * While several parts are overwritten, the first one has this value, and the folder `draft` has a whole copy of the new text. Releases up to
- * ebf14cc4 can't parse that, so they stop instead of using a mix of two texts.
+ * While several parts are overwritten, the first one has this value, and the folder `draft` has a whole copy of the new text. Releases without
+ * drafts can't parse that, so they stop instead of using a mix of two texts.
  */
 const SEE_DRAFT = '@draft'
 

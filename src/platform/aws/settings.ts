@@ -5,7 +5,7 @@ import { names } from '../../decisions/state/names.ts'
 import { parseJson } from '../../runtime/parse-json.ts'
 import { type Parts, readParts, writeParts } from './parameter-parts.ts'
 
-/** Undefined also if a part was deleted, or release ebf14cc4 or earlier was killed between two parts. */
+/** Undefined also if a part was deleted, or a writer without drafts was killed between two parts. */
 async function readJson(ssm: SSMClient, path: string): Promise<string | undefined> {
   const text = await readParts(ssm, path)
   return z.looseObject({}).safeParse(parseJson(text ?? '')).success ? text : undefined

@@ -110,7 +110,7 @@ ${remedy && html`<p>What to do: ${short(remedy, MAX_DETAIL)}</p>`}
 </details>`
 }
 
-/** A bar for when a check ran. Reports of release 4597c52 don't say when it began. */
+/** A bar for when a check ran. The oldest reports don't say when it began. */
 function timeBar({ startedAfter, seconds }: Finding, total: number): Markup {
   if (startedAfter === undefined || !total) return html`<span></span>`
   const percent = (value: number) => ((value / total) * 100).toFixed(1)
@@ -180,7 +180,7 @@ function curve({ what, stepSeconds, answered, failed, gaps }: Requests, events: 
     from === to ? '' : `M${at} ${most - from}V${most - to}h1V${most - from}z`
   const along = (seconds: number) => (seconds / stepSeconds).toFixed(2)
   const paths = {
-    // Reports up to release 20440be9 have no gaps, only steps.
+    // Older reports have no gaps, only steps.
     outage: gaps
       ? gaps.map(({ after, seconds }) => `M${along(after)} 0V${most}h${along(seconds)}V0z`)
       : steps.map(({ good }, at) => (good ? '' : bar(0, most, at))),

@@ -45,7 +45,11 @@ test('before the command, it says what the budget limits, and how an update keep
 })
 
 test.each([
-  ['c687163b', EARLIER, ['Regions=eu-west-1,us-east-2', 'm*.large,m6i.2xlarge', 'VolumeSize=200', 'Hours=0']],
+  [
+    'an earlier release',
+    EARLIER,
+    ['Regions=eu-west-1,us-east-2', 'm*.large,m6i.2xlarge', 'VolumeSize=200', 'Hours=0'],
+  ],
   ['today', undefined, []],
 ])(
   'with the stack of %s, it warns about what the update takes from clusters',

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from '@jest/globals'
 import { stringify } from 'yaml'
+import { HASHED_SETTINGS } from '../../compat/release-commits.ts'
 import { observe } from '../../simulator/observe.ts'
 import { SIX } from '../../simulator/process/run-job.ts'
 import { withFiles } from '../../simulator/user-files.ts'
@@ -134,6 +135,6 @@ test.each([
 })
 
 test('as in the reusable workflows, the six actions add no machine whose settings an earlier release did not store', async () => {
-  const { refused } = await start({ from: '20440be9-small' })
+  const { refused } = await start({ from: `${HASHED_SETTINGS}-small` })
   await refused('uses chain shop --agents 2 --teardown config', 'settings-unknown', 'rke2-config')
 })

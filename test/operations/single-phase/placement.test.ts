@@ -1,4 +1,5 @@
 import { expect, test } from '@jest/globals'
+import { HASHED_SETTINGS } from '../../compat/release-commits.ts'
 import { after, ONE, running, start } from '../running.ts'
 
 const FIVE = 'provision-nodes+bootstrap-first-server+join-servers+join-agents+install-cilium'
@@ -93,7 +94,7 @@ test('verify-ha after the root action restarts the recorders after a drill, and 
 })
 
 test('no command joins a provisioned machine with defaults for what an earlier release did not store', async () => {
-  const { ok, refused, machines } = await start({ from: '20440be9-small' })
+  const { ok, refused, machines } = await start({ from: `${HASHED_SETTINGS}-small` })
   await ok('uses provision-nodes shop --agents 2')
   for (const line of ['scale shop --dry-run', 'up shop', 'uses join-agents shop'])
     await refused(line, 'settings-unknown')

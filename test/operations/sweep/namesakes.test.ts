@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from '@jest/globals'
+import { HASHED_SETTINGS } from '../../compat/release-commits.ts'
 import { addVolume } from '../../phases/attachments.ts'
 import {
   addClassicService,
@@ -231,7 +232,7 @@ test('a namesake’s protected load balancer is no obstacle in a dry run', async
 })
 
 test('a cluster of an earlier release loses its volume, also under the sweep’s policy and after a failure', async () => {
-  const played = await start({ from: '20440be9-small' })
+  const played = await start({ from: `${HASHED_SETTINGS}-small` })
   listInCluster(played, siteOfShop(played), addClaim(played, 'a'))
   expire(played)
   const use = (...names: string[]) => usePolicies(played, names)

@@ -39,7 +39,7 @@ test.each([
   ['"s3cr3t" # staging', 'quotes and a comment'],
   ['s3cr3t ', 'surrounding spaces'],
   [' s3cr3t', 'surrounding spaces'],
-])('A=%s keeps its meaning of 6f61df20, with a warning, and both readings are masked', (A, cause) => {
+])('A=%s keeps its released meaning, with a warning, and both readings are masked', (A, cause) => {
   const { values, masks, warnings } = read(`\n\nA=${A}\nB=`)
   expect(values).toEqual({ A, B: '' })
   expect(new Set(masks)).toEqual(new Set([A.trim(), 's3cr3t']))

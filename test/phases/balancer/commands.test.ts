@@ -1,6 +1,7 @@
 import { expect, test } from '@jest/globals'
 import { AwsFault } from '../../../local-cloud/src/simulated-aws/wire/service.ts'
 import { healthProtocol } from '../../../src/decisions/balancer/health-protocol.ts'
+import { SHARED_TOKEN } from '../../compat/release-commits.ts'
 import { running, start } from '../../operations/running.ts'
 
 const THREE = '--servers 3 --agents 0'
@@ -21,7 +22,7 @@ test('the API servers are checked with HTTPS, until a setting leaves them only T
 test.each(['up shop', 'upgrade shop'])(
   '%s gives HTTPS checks to a cluster of an earlier release, if the role may',
   async (line) => {
-    const { ok, world, account } = await start({ from: '2e1b13ca-groups' })
+    const { ok, world, account } = await start({ from: `${SHARED_TOKEN}-groups` })
     const { ModifyTargetGroup } = account.handlers.elbv2
     account.handlers.elbv2.ModifyTargetGroup = () => {
       throw new AwsFault('AccessDenied', 'not authorized to perform: elasticloadbalancing:ModifyTargetGroup')

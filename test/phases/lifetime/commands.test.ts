@@ -1,4 +1,5 @@
 import { expect, test } from '@jest/globals'
+import { SHARED_TOKEN } from '../../compat/release-commits.ts'
 import { ONE, running, start } from '../../operations/running.ts'
 
 test('the same ttl a month later counts from now', async () => {
@@ -34,7 +35,7 @@ test.each([
   expect(machines().every(({ isReady }) => isReady)).toBe(true)
 })
 
-test.each([undefined, '2e1b13ca-small'])(
+test.each([undefined, `${SHARED_TOKEN}-small`])(
   'a cluster that expired during a killed save comes back: %s',
   async (from) => {
     const { ok, run, wait, machines, daysLeft } = await (from ? start({ from }) : running(`${ONE} --ttl 90m`))
@@ -48,7 +49,7 @@ test.each([undefined, '2e1b13ca-small'])(
 )
 
 test('a machine of an earlier release is not started into its old timer', async () => {
-  const { call, machines, run, wait } = await start({ from: '2e1b13ca-small' })
+  const { call, machines, run, wait } = await start({ from: `${SHARED_TOKEN}-small` })
   await call('ec2', 'StopInstances', { InstanceIds: machines().map(({ instanceId }) => instanceId) })
   await wait('1d')
   const { exitCode, text, calls } = await run('up shop --ttl 30d')

@@ -2,6 +2,7 @@ import { expect, test } from '@jest/globals'
 import { permissions } from '../../../src/decisions/permissions/all-permissions.ts'
 import { rolePolicy } from '../../../src/decisions/permissions/role-policy.ts'
 import { tagKeys } from '../../../src/decisions/state/tags.ts'
+import { SHARED_TOKEN } from '../../compat/release-commits.ts'
 import { ONE, running, start } from '../../operations/running.ts'
 import { createRole, MAIN } from '../../security/stack.ts'
 import { withStack } from '../../security/with-stack.ts'
@@ -63,7 +64,7 @@ test('a new cluster that is protected stays after a failure too', async () => {
 })
 
 test('a cluster of an earlier release can be protected, and its ttl counts from the end of that', async () => {
-  const played = await start({ from: '2e1b13ca-small' })
+  const played = await start({ from: `${SHARED_TOKEN}-small` })
   const { ok, wait, names } = played
   expect((await ok('up shop --protect')).text).toMatch(/USD a month/)
   expect(inEc2(played)).toEqual(['stop, locked', 'stop, locked'])

@@ -15,7 +15,7 @@ interface Request {
   worked: boolean
   /** The rke2-config that the next upgrade has to bring, if the last command that gave one has succeeded. */
   nextConfig?: string
-  /** 20440be9 has noted groups nowhere else, so with the last agent nothing shows them. */
+  /** Without stored settings, only the agents' tags have the groups, so with the last agent nothing shows them. */
   groupsOnlyOnAgents?: boolean
   /** As `settings`, the IDs that the image `shop:pr` may have, once a command has loaded one. */
   images?: string[]

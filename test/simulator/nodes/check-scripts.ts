@@ -93,7 +93,7 @@ function checkNode({ fleet, machine, settings, now }: OnMachine) {
   }
 }
 
-/** Up to release 5a10d0e6, the script collected etcd's errors in a list, and that release accepts nothing else. */
+/** An earlier version of the script collected etcd's errors in a list, and its release accepts nothing else. */
 const noEtcdErrors = (script: string) => (script.includes('errors.append(') ? [] : {})
 
 function checkServer({ fleet, machine, text }: OnMachine) {
@@ -266,7 +266,7 @@ export const checkScripts: Scripts = {
   ),
   'await-parts': withApi(() => ({ missing: [] })),
   'read-workloads': withApi(() => packedFile(JSON.stringify({ now: 0 }))),
-  // Of release 2db64cd4 and earlier.
+  // Only earlier releases send this script.
   'find-pods': withApi(() =>
     packedFile(JSON.stringify({ unready: 0, pods: [], missingNamespaces: [], logs: [], omittedLogs: 0 })),
   ),

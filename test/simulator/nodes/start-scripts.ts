@@ -70,7 +70,7 @@ export const startScripts: Scripts = {
   'forget-machine': () => ({ forgotten: true }),
   'write-manifests': () => ({ written: 1 }),
   'write-policies': () => ({ written: 1 }),
-  // Of release 6f61df20 and earlier, as is `causes` below.
+  // Only earlier releases read this, and `causes` below.
   'failed-manifests': () => ({ message: '' }),
   'start-first-server'(on) {
     const { fleet, machine, settings } = on

@@ -26,7 +26,7 @@ export const tests: readonly ConformanceTest[] = [
     name: '[sig-network] Services should be able to change the type from ExternalName to ClusterIP [Conformance]',
     run: createService,
   },
-  // With the network test, these are `smoke` of releases up to 5a10d0e6, which fail unless all five run.
+  // With the network test, these are the five tests of the earlier, shorter `smoke`. Releases that have it fail unless all five run.
   {
     name: '[sig-node] Pods should be submitted and removed [NodeConformance] [Conformance]',
     run: podsSubmittedAndRemoved,

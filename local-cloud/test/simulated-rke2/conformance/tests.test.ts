@@ -3,7 +3,7 @@ import { CONFORMANCE_TESTS, focusOf } from '../../../../src/verify/checks/test-r
 import { selectTests } from '../../../src/simulated-rke2/conformance/suite.ts'
 import { tests } from '../../../src/simulated-rke2/conformance/tests.ts'
 
-const UP_TO_5A10D0E6 = [
+const EARLIER_SMOKE = [
   'Pods should be submitted and removed',
   'Networking Granular Checks: Pods should function for intra-pod communication: http',
   'ConfigMap should run through a ConfigMap lifecycle',
@@ -13,7 +13,7 @@ const UP_TO_5A10D0E6 = [
 
 test.each([
   ['this release', CONFORMANCE_TESTS],
-  ['releases up to 5a10d0e6', UP_TO_5A10D0E6],
+  ['the earlier smoke', EARLIER_SMOKE],
 ])('each name in the smoke run of %s selects one test', (_, names) => {
   const counts = names.map((name) => selectTests(tests, focusOf([name]), undefined).length)
   expect(counts).toEqual([1, 1, 1, 1, 1])

@@ -168,7 +168,7 @@ async function replaceScript(
 const isUnknownRole = (error: unknown) =>
   awsCode(error) === 'Validation' && /role/i.test((error as Error).message)
 
-/** The policies of releases up to ebf14cc4 lack this permission, so the usual advice to attach them would not help. */
+/** Older policies lack this permission, so the usual advice to attach them would not help. */
 function explainDeniedTags(error: unknown): never {
   if (awsCode(error) !== 'AccessDenied' || !messageOf(error).includes('ssm:AddTagsToResource')) throw error
   throw new UserError(

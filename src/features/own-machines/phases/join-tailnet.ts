@@ -42,7 +42,7 @@ export async function joinTailnet(
   })
 }
 
-/** Brings the routes of nodes in a tailnet up to date: releases up to 6f61df20 gave them no routing rules. */
+/** Brings the routes of nodes in a tailnet up to date: older nodes have no routing rules. */
 export async function routeTailnet({ runner, spec, nodes }: Context): Promise<void> {
   if (spec.mesh === 'none') return
   const members = allNodes(await nodes()).filter(({ mesh, state }) => mesh && state === 'running')

@@ -8,7 +8,7 @@ SHARED_DIRECTORIES=(/etc/cni /opt/cni/bin /etc/rancher/node /var/lib/cni /var/li
 
 is_used() { [ "$(ls -A "$1" 2>/dev/null)" ]; }
 
-# Releases up to c687163b wrote no mark. They noted the version, and gave RKE2's archive a name with a number in front.
+# Older installations have no mark. They have a note of the version, and RKE2's archive has a number in front of its name.
 has_own_rke2() {
   [ -e "$OWN_MARK" ] ||
     { [ -e "$OWN_DATA/installed" ] && compgen -G "$RKE2_DATA/agent/images/1-*rke2-images-core.linux-*.tar.zst" >/dev/null; }

@@ -27,7 +27,7 @@ import { type ServerProbe, serverScript } from './server-script.ts'
 export interface Facts {
   readonly context: CheckContext
   nodes(): Promise<ClusterNodes>
-  /** How many machines there should be; undefined if unknown, as for clusters from before release 4597c52. */
+  /** How many machines there should be; undefined if unknown, as for machines whose tags don't say. */
   wanted(): Promise<MachineCounts | undefined>
   /** Each server's own etcd member and own API server. @param part leaves out the servers that aren't meant to run it */
   servers(part?: ServerPart): Promise<NodeAnswer<ServerProbe>[]>

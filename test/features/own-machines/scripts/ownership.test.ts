@@ -162,9 +162,9 @@ test('the state of RKE2’s containers goes, and that of another containerd stay
 })
 
 test.each([
-  ['20440be9 and 2e1b13ca', '1-rke2-images-core.linux-amd64.tar.zst'],
-  ['c687163b', '1-v1.35.4+rke2r1-rke2-images-core.linux-arm64.tar.zst'],
-])('the RKE2 that %s installed is ours', (_, archive) => {
+  ['a name without a version', '1-rke2-images-core.linux-amd64.tar.zst'],
+  ['a name with a version', '1-v1.35.4+rke2r1-rke2-images-core.linux-arm64.tar.zst'],
+])('an RKE2 without a mark is ours if its archive has %s', (_, archive) => {
   const machine = ownMachine(...USERS_RKE2, `${OWN}/installed`, `${DATA}/agent/images/${archive}`)
   expect(machine.run(checkMachine('agent')).answer).toMatchObject({ others: [] })
   expect(machine.run(restoreMachine()).answer).toEqual({ left: [], notes: [] })
