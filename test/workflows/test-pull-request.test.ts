@@ -68,7 +68,8 @@ test('with its comments as steps, the workflow of setup is test-pull-request.yml
     .replace(/^ +- name: Free disk space.*\n.*\n.*\n/m, '')
     .replace(/^( +)#aws /gm, '$1')
     .replace(/^ +cloud: local\n/m, '')
-  expect(parse(pullRequestWorkflow({ ...SHOP, file: '' }).text.replace(/^( +)# /gm, '$1'))).toEqual(
-    parse(forAws),
-  )
+  expect(parse(pullRequestWorkflow({ ...SHOP, file: '' }).text.replace(/^( +)# /gm, '$1'))).toEqual({
+    ...parse(forAws),
+    name: 'test-on-aws',
+  })
 })

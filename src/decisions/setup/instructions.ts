@@ -59,12 +59,15 @@ function loginOf(
   ]
 }
 
+/** Not test-pull-request: the user may have copied that workflow, which also tests forks. */
+const ON_AWS = 'test-on-aws'
+
 /** The file that tests each pull request or merge request. */
 export function pullRequestWorkflow(deployment: Deployment): { path: string; text: string } {
   const login = loginOf(deployment, setupNames(deployment).pullRequestRole, 'RKE2_PR_ROLE')
   return deployment.gitlab
     ? { path: '.gitlab-ci.yml', text: gitlabPipeline(...login) }
-    : { path: '.github/workflows/test-pull-request.yml', text: githubWorkflow(...login) }
+    : { path: `.github/workflows/${ON_AWS}.yml`, text: githubWorkflow(...login) }
 }
 
 /** The file that runs the sweep every hour. On GitLab it is one more entry of the pipeline's `include`. */
@@ -95,7 +98,7 @@ const gitlabSweep = (
       aws-region: ${region}`
 
 // The steps of workflows/test-pull-request.yml. The steps for the user's application are commented out, so that the first run passes.
-const githubWorkflow = (role: string, region: string) => `name: test-pull-request
+const githubWorkflow = (role: string, region: string) => `name: ${ON_AWS}
 on: pull_request
 permissions: {}
 jobs:

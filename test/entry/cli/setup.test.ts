@@ -1,5 +1,5 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { basename, join } from 'node:path'
 import { expect, jest, test } from '@jest/globals'
 import { parse } from 'yaml'
 import { pullRequestWorkflow, sweepWorkflow } from '../../../src/decisions/setup/instructions.ts'
@@ -123,4 +123,10 @@ test('the pipeline for GitLab has only inputs of the component', () => {
   const { include } = parse(`${pullRequestWorkflow(deployment).text}\n${sweepWorkflow(deployment).text}`)
   for (const at of [0, 1])
     expect(Object.keys(spec.inputs)).toEqual(expect.arrayContaining(Object.keys(include[at].inputs)))
+})
+
+test('the workflow for pull requests replaces no workflow to copy, and has the name of its file', () => {
+  const { path, text } = pullRequestWorkflow({ path: 'acme/shop', file: FILE })
+  expect(readdirSync(join(root, 'workflows'))).not.toContain(basename(path))
+  expect(parse(text).name).toBe(basename(path, '.yml'))
 })
