@@ -3,10 +3,10 @@ import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { root, run } from './set-up.mjs'
 
-// dist/, action.yml, READMEs and the schema must be what the sources make.
+// dist/, action.yml, READMEs, the schema and the reusable workflows' inputs must be what the sources make.
 
-/** Everything that `npm run bundle` makes. Pages are among them: their tables are generated. */
-const GENERATED = ['dist', 'actions', 'action.yml', 'docs', 'schema', 'policies']
+/** Everything that `npm run bundle` makes. Pages and workflows are among them: their tables and inputs are generated. */
+const GENERATED = ['dist', 'actions', 'action.yml', 'docs', 'schema', 'policies', '.github/workflows']
 
 function files(path) {
   if (!existsSync(path)) return []

@@ -1,29 +1,31 @@
-# Reusable: deletes a cluster, by its tags alone, and proves that nothing is left. Quick and green when there is none.
+# Reusable: finds a cluster by its tags, deletes it, and proves that nothing is left. It passes if there is no such cluster.
 name: cluster-down
 
 on:
   workflow_call:
+    # generated from bin/build/workflow-inputs.ts
     inputs:
       cluster-name:
         description: Name of the cluster.
         type: string
         required: true
       role-to-assume:
-        description: ARN of the IAM role that this job takes through OpenID Connect.
+        description: ARN of the IAM role that the jobs assume through OpenID Connect.
         type: string
         required: true
       aws-region:
-        description: AWS region of the cluster.
+        description: AWS region of the cluster, such as eu-west-1.
         type: string
         required: true
       environment:
-        description: GitHub environment that the role trusts. None by default.
+        description: GitHub environment that the role trusts. Its reviewers must approve each job, including a cleanup.
         type: string
         default: ''
       runs-on:
-        description: Label of a Linux runner, or several as a JSON list, such as ["self-hosted", "linux"].
+        description: Label of a Linux runner, or several labels as a JSON list, such as ["self-hosted", "linux"].
         type: string
         default: ubuntu-latest
+    # /generated
 
 permissions: {}
 

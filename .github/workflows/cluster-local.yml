@@ -1,13 +1,14 @@
 # Reusable: the six actions on the runner, without AWS and without secrets, so forks may run it.
-# One job, because the local cloud ends with its job. A workflow of its own, because a caller must grant every permission
-# that any job of a called workflow asks for, a skipped one too. Who tests forks should not have to grant `id-token: write`.
+# One job, because the local cloud ends with its job. It is separate from cluster-up, because a caller must grant every permission
+# that any job of a called workflow asks for, even a skipped one. Testing a fork should not require `id-token: write`.
 name: cluster-local
 
 on:
   workflow_call:
+    # generated from bin/build/workflow-inputs.ts
     inputs:
       cloud:
-        description: local for a real RKE2 on the runner, or simulated for a simulation that runs no containers. By default the simulation, with a notice.
+        description: local runs a real RKE2 on the runner, and simulated a simulation that runs no containers. The default is the simulation, with a notice.
         type: string
         default: ''
       cluster-name:
@@ -15,43 +16,43 @@ on:
         type: string
         default: local
       servers:
-        description: Number of servers, 1, 3, 5 or 7. With -1, as many as config says, or else 1 (3 in a simulation).
+        description: Number of servers (1, 3, 5 or 7). -1 means the value in config, or else 1 (3 in a simulation).
         type: number
-        default: -1 # a number can't be empty, and 0 agents are a choice
+        default: -1
       agents:
-        description: Number of agents, 0 to 1000. With -1, as many as config says, or else 0 (3 in a simulation).
+        description: Number of agents (0 to 1000). -1 means the value in config, or else 0 (3 in a simulation).
         type: number
         default: -1
       rke2-version:
-        description: stable, latest, a minor such as v1.35, or exact such as v1.35.4+rke2r1. By default what config says, or stable.
+        description: Version of RKE2 (stable, latest, a minor version such as v1.35, or an exact one such as v1.35.4+rke2r1). The default is the value in config or that of the existing cluster, or else stable.
         type: string
         default: ''
       config:
-        description: More settings as YAML, inline or the path of a file in the calling repository.
+        description: More settings, as YAML or as the path of a file in the calling repository. The other inputs override them.
         type: string
         default: ''
       checks:
-        description: Checks to run, all or names of some; !name leaves one out.
+        description: Checks to run, either all or a list of names. !name excludes a check.
         type: string
         default: all
       profile:
-        description: What all means, quick, local, standard or full, which also runs every drill.
+        description: Which checks all includes (quick, local, standard or full). full also runs every drill that the number of servers allows, except lose-quorum.
         type: string
         default: standard
       conformance:
-        description: Which conformance tests to run, smoke or quick. By default smoke, if the profile includes it.
+        description: Which conformance tests to run (smoke or quick). The default is smoke, if the profile includes conformance.
         type: string
         default: ''
       connectivity-test:
-        description: Also run Cilium's connectivity test, smoke, offline or full.
+        description: Also run Cilium's connectivity test (smoke, offline or full).
         type: string
         default: ''
       skip-checks:
-        description: Checks to leave out for a while, one a line, with the last day and the reason.
+        description: Checks to skip for a while, one per line, each with its last day and a reason.
         type: string
         default: ''
       known-failures:
-        description: Failures that only give a warning, as YAML, inline or the path of a file in the calling repository.
+        description: Failures to report as warnings, as YAML or as the path of a file in the calling repository.
         type: string
         default: ''
       settle-time:
@@ -59,21 +60,22 @@ on:
         type: string
         default: 60s
       drills:
-        description: Failure drills to run after verification, none or names such as lose-leader.
+        description: Failures to cause and measure once the checks have passed, either none or names such as lose-leader.
         type: string
         default: none
       run:
-        description: A command for bash that runs with KUBECONFIG after the verification and before the teardown, in a checkout of the calling repository. It runs with -e -o pipefail.
+        description: Bash command to run after the verification and before the teardown. It runs with -e -o pipefail in a checkout of the calling repository, and gets KUBECONFIG.
         type: string
         default: ''
       speed:
-        description: In a simulation, how many times shorter waiting is than on AWS, 1 to 100.
+        description: How many times faster than AWS a simulation runs (1 to 100).
         type: number
         default: 20
       runs-on:
-        description: Label of a Linux runner, or several as a JSON list, such as ["self-hosted", "linux"].
+        description: Label of a Linux runner, or several labels as a JSON list, such as ["self-hosted", "linux"].
         type: string
-        default: ubuntu-24.04 # as in ci.yml; ubuntu-latest is 26.04, with other coreutils and another sudo
+        default: ubuntu-24.04
+    # /generated
     secrets:
       registries:
         description: RKE2's registries.yaml with its passwords, on one line. It replaces registries in config, which GitHub prints in the log.

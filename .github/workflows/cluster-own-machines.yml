@@ -5,73 +5,74 @@ name: cluster-own-machines
 
 on:
   workflow_call:
+    # generated from bin/build/workflow-inputs.ts
     inputs:
       cluster-name:
         description: Name of the cluster.
         type: string
         required: true
       role-to-assume:
-        description: ARN of the IAM role that this job takes through OpenID Connect.
+        description: ARN of the IAM role that the jobs assume through OpenID Connect.
         type: string
         required: true
       aws-region:
-        description: AWS region, such as eu-west-1.
+        description: AWS region of the cluster, such as eu-west-1.
         type: string
         required: true
       topology:
-        description: datacenter, behind two machines with nginx and keepalived, or edge, connected by Tailscale.
+        description: datacenter puts the cluster behind two machines with nginx and keepalived. edge connects its machines through Tailscale.
         type: string
         required: true
       balancer-address:
-        description: For a datacenter, the address of the API, a free IPv4 address in the network of the two load balancers.
+        description: Address of the API in a datacenter. Use a free IPv4 address in the two load balancers' network.
         type: string
         default: ''
       tailscale-key:
-        description: For the edge, the name of the parameter in Parameter Store with the auth key of your tailnet.
+        description: For the edge, the name of the parameter in Parameter Store that has the auth key of your tailnet.
         type: string
         default: ''
       servers:
-        description: Number of servers, 1, 3, 5 or 7. Default for a new cluster 3, at the edge 1.
+        description: Number of servers (1, 3, 5 or 7). The default is the value in config or that of the existing cluster, or else 3 (1 at the edge).
         type: string
         default: ''
       agents:
-        description: Number of agents, 0 to 1000. Default for a new cluster 3, at the edge 2.
-        type: string
-        default: ''
-      rke2-version:
-        description: stable, latest, a minor such as v1.35, or exact such as v1.35.4+rke2r1. By default what config says, or stable.
+        description: Number of agents (0 to 1000). The default is the value in config or that of the existing cluster, or else 3 (2 at the edge).
         type: string
         default: ''
       ttl:
-        description: Lifetime of the cluster. Then a sweep deletes it and restores the machines. Default 4h for a new one.
+        description: Lifetime of the cluster from now. At expiry a sweep erases RKE2 and all its data from your machines. Without a value here or in config, a new cluster gets 4h, and an existing one keeps its expiry.
+        type: string
+        default: ''
+      rke2-version:
+        description: Version of RKE2 (stable, latest, a minor version such as v1.35, or an exact one such as v1.35.4+rke2r1). The default is the value in config or that of the existing cluster, or else stable.
         type: string
         default: ''
       config:
-        description: More settings as YAML, inline or the path of a file in the calling repository.
+        description: More settings, as YAML or as the path of a file in the calling repository. The other inputs override them.
         type: string
         default: ''
       checks:
-        description: Checks to run, all or names of some; !name leaves one out.
+        description: Checks to run, either all or a list of names. !name excludes a check.
         type: string
         default: all
       profile:
-        description: What all means, quick, local, standard or full, which also runs every drill.
+        description: Which checks all includes (quick, local, standard or full). full also runs every drill that the number of servers allows, except lose-quorum.
         type: string
         default: standard
       conformance:
-        description: Which conformance tests to run, smoke or quick. By default smoke, if the profile includes it.
+        description: Which conformance tests to run (smoke or quick). The default is smoke, if the profile includes conformance.
         type: string
         default: ''
       connectivity-test:
-        description: Also run Cilium's connectivity test, smoke, offline or full.
+        description: Also run Cilium's connectivity test (smoke, offline or full).
         type: string
         default: ''
       skip-checks:
-        description: Checks to leave out for a while, one a line, with the last day and the reason.
+        description: Checks to skip for a while, one per line, each with its last day and a reason.
         type: string
         default: ''
       known-failures:
-        description: Failures that only give a warning, as YAML, inline or the path of a file in the calling repository.
+        description: Failures to report as warnings, as YAML or as the path of a file in the calling repository.
         type: string
         default: ''
       settle-time:
@@ -79,25 +80,26 @@ on:
         type: string
         default: 60s
       drills:
-        description: Failure drills to run after verification, none or names such as lose-balancer.
+        description: Failures to cause and measure once the checks have passed, either none or names such as lose-leader.
         type: string
         default: none
       run:
-        description: A command for bash that runs with KUBECONFIG after the verification and before the teardown, in a checkout of the calling repository. It runs with -e -o pipefail.
+        description: Bash command to run after the verification and before the teardown. It runs with -e -o pipefail in a checkout of the calling repository, and gets KUBECONFIG.
         type: string
         default: ''
       teardown:
-        description: When to delete the cluster and restore the machines, which then have to join again. on-failure, always or never (the default). on-failure keeps a cluster that worked before.
+        description: When this run deletes the cluster (always, never, or on-failure, which keeps a cluster that worked before). The default is never, because deleting erases RKE2 and its data, and the machines must join again.
         type: string
         default: ''
       environment:
-        description: GitHub environment that the role trusts. Its reviewers approve the cleanup too. None by default.
+        description: GitHub environment that the role trusts. Its reviewers must approve each job, including a cleanup.
         type: string
         default: ''
       runs-on:
-        description: Label of a Linux runner, or several as a JSON list, such as ["self-hosted", "linux"].
+        description: Label of a Linux runner, or several labels as a JSON list, such as ["self-hosted", "linux"].
         type: string
         default: ubuntu-latest
+    # /generated
     secrets:
       registries:
         description: RKE2's registries.yaml with its passwords, on one line. It replaces registries in config, which GitHub prints in the log.

@@ -3,31 +3,33 @@ name: cluster-recover
 
 on:
   workflow_call:
+    # generated from bin/build/workflow-inputs.ts
     inputs:
       cluster-name:
         description: Name of the cluster.
         type: string
         required: true
       role-to-assume:
-        description: ARN of the IAM role that this job takes through OpenID Connect.
+        description: ARN of the IAM role that the jobs assume through OpenID Connect.
         type: string
         required: true
       aws-region:
-        description: AWS region of the cluster.
+        description: AWS region of the cluster, such as eu-west-1.
         type: string
         required: true
       confirm:
-        description: The name of the cluster again, to give up its lost servers. Without it, the job only shows what would be lost.
+        description: Repeat the cluster's name to give up its lost servers. Without it, the job only shows what would be lost.
         type: string
         default: ''
       environment:
-        description: GitHub environment that the role trusts. None by default.
+        description: GitHub environment that the role trusts. Its reviewers must approve each job, including a cleanup.
         type: string
         default: ''
       runs-on:
-        description: Label of a Linux runner, or several as a JSON list, such as ["self-hosted", "linux"].
+        description: Label of a Linux runner, or several labels as a JSON list, such as ["self-hosted", "linux"].
         type: string
         default: ubuntu-latest
+    # /generated
     outputs:
       steps:
         description: What was done, or would be, as a JSON list of sentences.

@@ -3,82 +3,84 @@ name: cluster-scale
 
 on:
   workflow_call:
+    # generated from bin/build/workflow-inputs.ts
     inputs:
       cluster-name:
         description: Name of the cluster.
         type: string
         required: true
       role-to-assume:
-        description: ARN of the IAM role that this job takes through OpenID Connect.
+        description: ARN of the IAM role that the jobs assume through OpenID Connect.
         type: string
         required: true
       aws-region:
-        description: AWS region of the cluster.
+        description: AWS region of the cluster, such as eu-west-1.
         type: string
         required: true
       servers:
-        description: Number of servers, 1, 3, 5 or 7. By default it stays.
+        description: Number of servers (1, 3, 5 or 7). By default it doesn't change.
         type: string
         default: ''
       agents:
-        description: Number of agents. By default it stays.
+        description: Number of agents (0 to 1000). By default it doesn't change.
         type: string
         default: ''
       drain-timeout:
-        description: How long the pods of a node may need to leave it.
+        description: How long draining a node may take.
         type: string
         default: 5m
       confirm:
-        description: The name of the cluster again, to remove nodes although data on their local volumes is lost, or pods have no other node.
+        description: Repeat the cluster's name to remove nodes even if their local volumes are lost, or their pods fit nowhere else.
         type: string
         default: ''
       dry-run:
-        description: Only show the steps.
+        description: Only show the plan.
         type: boolean
         default: false
       probe:
-        description: URL of your application, which is requested all the time meanwhile, such as http://shop.default/health.
+        description: URL of your application to request continuously during a drill, upgrade or scale, such as http://shop.default/health.
         type: string
         default: ''
       longest-probe-gap:
-        description: The longest time that probe may go without an answer. 20s by default.
+        description: How long probe may go unanswered. The default is 20s.
         type: string
         default: ''
       max-failed-probes:
-        description: How many requests to probe may fail. Any number by default.
+        description: How many requests to probe may fail. By default there is no limit.
         type: string
         default: ''
       max-probe-latency:
-        description: Limit for the slowest 1 % of the answers to probe, such as 500ms. None by default.
+        description: Limit for the p99 latency of probe, such as 500ms.
         type: string
         default: ''
       longest-write-gap:
-        description: The longest time that writes to the API may fail. 20s by default, 120s with a single server.
-        type: string
-        default: ''
-      max-failed-writes:
-        description: The share of writes that may fail, such as 0.5%. By default 1%, but at least 100 writes.
-        type: string
-        default: ''
-      longest-server-outage:
-        description: The longest time that the API or etcd of one server may not answer. 120s by default.
+        description: How long writes to the API may fail. The default is 20s.
         type: string
         default: ''
       max-write-latency:
-        description: Limit for the slowest 1 % of the writes, such as 500ms. None by default.
+        description: Limit for the p99 latency of writes to the API, such as 500ms.
+        type: string
+        default: ''
+      max-failed-writes:
+        description: Share of writes to the API that may fail, such as 0.5%. The default is 1%, but at least 100 writes. With a single server or without a load balancer there is no default limit.
+        type: string
+        default: ''
+      longest-server-outage:
+        description: How long the API or etcd of one server may be down. The default is 120s. With a single server, longest-write-gap applies instead.
         type: string
         default: ''
       environment:
-        description: GitHub environment that the role trusts. None by default.
+        description: GitHub environment that the role trusts. Its reviewers must approve each job, including a cleanup.
         type: string
         default: ''
       runs-on:
-        description: Label of a Linux runner, or several as a JSON list, such as ["self-hosted", "linux"].
+        description: Label of a Linux runner, or several labels as a JSON list, such as ["self-hosted", "linux"].
         type: string
         default: ubuntu-latest
+    # /generated
     outputs:
       steps:
-        description: What was done, as a JSON list of sentences.
+        description: What was done, or would be, as a JSON list of sentences.
         value: ${{ jobs.scale.outputs.steps }}
 
 permissions: {}

@@ -3,25 +3,26 @@ name: cluster-upgrade
 
 on:
   workflow_call:
+    # generated from bin/build/workflow-inputs.ts
     inputs:
       cluster-name:
         description: Name of the cluster.
         type: string
         required: true
       role-to-assume:
-        description: ARN of the IAM role that this job takes through OpenID Connect.
+        description: ARN of the IAM role that the jobs assume through OpenID Connect.
         type: string
         required: true
       aws-region:
-        description: AWS region of the cluster.
+        description: AWS region of the cluster, such as eu-west-1.
         type: string
         required: true
       rke2-version:
-        description: The version to upgrade to, stable, latest, a minor such as v1.36, or an exact one. By default the newest that runs on a server, which finishes an upgrade.
+        description: Version to upgrade to (stable, latest, a minor version such as v1.35, or an exact one such as v1.35.4+rke2r1). The default is the newest version on any server, which resumes an interrupted upgrade.
         type: string
         default: ''
       run:
-        description: A command for bash that runs while the nodes are upgraded, in a checkout of the calling repository, such as npm test. It runs with -e -o pipefail.
+        description: Bash command to run during the upgrade, such as npm test. It runs with -e -o pipefail in a checkout of the calling repository, and gets KUBECONFIG.
         type: string
         default: ''
       restart:
@@ -29,53 +30,54 @@ on:
         type: boolean
         default: false
       drain-timeout:
-        description: How long the pods of an agent may need to leave it. 10m by default.
+        description: How long draining an agent may take. The default is 10m.
         type: string
         default: ''
       dry-run:
-        description: Only show the steps.
+        description: Only show the plan.
         type: boolean
         default: false
       probe:
-        description: URL of your application, which is requested all the time meanwhile, such as http://shop.default/health.
+        description: URL of your application to request continuously during a drill, upgrade or scale, such as http://shop.default/health.
         type: string
         default: ''
       longest-probe-gap:
-        description: The longest time that probe may go without an answer. 20s by default.
+        description: How long probe may go unanswered. The default is 20s.
         type: string
         default: ''
       max-failed-probes:
-        description: How many requests to probe may fail. Any number by default.
+        description: How many requests to probe may fail. By default there is no limit.
         type: string
         default: ''
       max-probe-latency:
-        description: Limit for the slowest 1 % of the answers to probe, such as 500ms. None by default.
+        description: Limit for the p99 latency of probe, such as 500ms.
         type: string
         default: ''
       longest-write-gap:
-        description: The longest time that writes to the API may fail. 20s by default, 120s with a single server.
-        type: string
-        default: ''
-      max-failed-writes:
-        description: The share of writes that may fail, such as 0.5%. By default 1%, but at least 100 writes.
-        type: string
-        default: ''
-      longest-server-outage:
-        description: The longest time that the API or etcd of one server may not answer. 120s by default.
+        description: How long writes to the API may fail. The default is 20s, or 120s if the only server restarts.
         type: string
         default: ''
       max-write-latency:
-        description: Limit for the slowest 1 % of the writes, such as 500ms. None by default.
+        description: Limit for the p99 latency of writes to the API, such as 500ms.
+        type: string
+        default: ''
+      max-failed-writes:
+        description: Share of writes to the API that may fail, such as 0.5%. The default is 1%, but at least 100 writes. With a single server or without a load balancer there is no default limit.
+        type: string
+        default: ''
+      longest-server-outage:
+        description: How long the API or etcd of one server may be down. The default is 120s. With a single server, longest-write-gap applies instead.
         type: string
         default: ''
       environment:
-        description: GitHub environment that the role trusts. None by default.
+        description: GitHub environment that the role trusts. Its reviewers must approve each job, including a cleanup.
         type: string
         default: ''
       runs-on:
-        description: Label of a Linux runner, or several as a JSON list, such as ["self-hosted", "linux"].
+        description: Label of a Linux runner, or several labels as a JSON list, such as ["self-hosted", "linux"].
         type: string
         default: ubuntu-latest
+    # /generated
     outputs:
       rke2-version:
         description: The exact version that the cluster has now.

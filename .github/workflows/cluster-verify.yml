@@ -1,47 +1,48 @@
-# Reusable: asks a cluster that is there whether it is highly available, and breaks what it is told to break.
+# Reusable: checks that an existing cluster is highly available, and runs the drills that the caller selects.
 name: cluster-verify
 
 on:
   workflow_call:
+    # generated from bin/build/workflow-inputs.ts
     inputs:
       cluster-name:
         description: Name of the cluster.
         type: string
         required: true
       role-to-assume:
-        description: ARN of the IAM role that this job takes through OpenID Connect.
+        description: ARN of the IAM role that the jobs assume through OpenID Connect.
         type: string
         required: true
       aws-region:
-        description: AWS region of the cluster.
+        description: AWS region of the cluster, such as eu-west-1.
         type: string
         required: true
       config:
-        description: The settings that the cluster was created with, as YAML, inline or the path of a file in the calling repository.
+        description: The settings that the cluster was created with, as YAML or as the path of a file in the calling repository.
         type: string
         default: ''
       checks:
-        description: Checks to run, all or names of some; !name leaves one out.
+        description: Checks to run, either all or a list of names. !name excludes a check.
         type: string
         default: all
       profile:
-        description: What all means, quick, local, standard or full, which also runs every drill.
+        description: Which checks all includes (quick, local, standard or full). full also runs every drill that the number of servers allows, except lose-quorum.
         type: string
         default: standard
-      skip-checks:
-        description: Checks to leave out for a while, one a line, with the last day and the reason.
-        type: string
-        default: ''
-      known-failures:
-        description: Failures that only give a warning, as YAML, inline or the path of a file in the calling repository.
-        type: string
-        default: ''
       conformance:
-        description: Which conformance tests to run, smoke or quick. By default smoke, if the profile includes it.
+        description: Which conformance tests to run (smoke or quick). The default is smoke, if the profile includes conformance.
         type: string
         default: ''
       connectivity-test:
-        description: Also run Cilium's connectivity test, smoke, offline or full.
+        description: Also run Cilium's connectivity test (smoke, offline or full).
+        type: string
+        default: ''
+      skip-checks:
+        description: Checks to skip for a while, one per line, each with its last day and a reason.
+        type: string
+        default: ''
+      known-failures:
+        description: Failures to report as warnings, as YAML or as the path of a file in the calling repository.
         type: string
         default: ''
       settle-time:
@@ -49,41 +50,42 @@ on:
         type: string
         default: 60s
       drills:
-        description: Failure drills to run after verification, none or names such as lose-leader.
+        description: Failures to cause and measure once the checks have passed, either none or names such as lose-leader.
         type: string
         default: none
       probe:
-        description: URL of your application, which is requested all the time during drills, such as http://shop.default/health.
+        description: URL of your application to request continuously during a drill, upgrade or scale, such as http://shop.default/health.
         type: string
         default: ''
       longest-probe-gap:
-        description: The longest time that probe may go without an answer. 20s by default.
+        description: How long probe may go unanswered. The default is 20s.
         type: string
         default: ''
       max-failed-probes:
-        description: How many requests to probe may fail. Any number by default.
+        description: How many requests to probe may fail. By default there is no limit.
         type: string
         default: ''
       max-probe-latency:
-        description: Limit for the slowest 1 % of the answers to probe, such as 500ms. None by default.
+        description: Limit for the p99 latency of probe, such as 500ms.
         type: string
         default: ''
       longest-write-gap:
-        description: The longest time that writes to the API may fail. 20s by default.
+        description: How long writes to the API may fail. The default is 20s.
         type: string
         default: ''
       max-write-latency:
-        description: Limit for the slowest 1 % of the writes, such as 500ms. None by default.
+        description: Limit for the p99 latency of writes to the API, such as 500ms.
         type: string
         default: ''
       environment:
-        description: GitHub environment that the role trusts. None by default.
+        description: GitHub environment that the role trusts. Its reviewers must approve each job, including a cleanup.
         type: string
         default: ''
       runs-on:
-        description: Label of a Linux runner, or several as a JSON list, such as ["self-hosted", "linux"].
+        description: Label of a Linux runner, or several labels as a JSON list, such as ["self-hosted", "linux"].
         type: string
         default: ubuntu-latest
+    # /generated
     outputs:
       verdict:
         description: The verdict on high availability, pass or fail.

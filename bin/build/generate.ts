@@ -17,6 +17,8 @@ import { awsRefusals, nodeMessages } from './known-messages.ts'
 import { checkTable, commandTable, exitCodeTable, groupedInputs, reportFields } from './program-tables.ts'
 import { firstReadme, outputTable, readmeTables, withTables } from './readme-tables.ts'
 import { PICTURE, RECORDING, runPicture } from './run-picture.ts'
+import { workflowInputs } from './workflow-inputs.ts'
+import { withInputs } from './workflow-yml.ts'
 
 /** Leaves a file alone that is up to date, as linters may be reading it. */
 const write = (file: string, text: string) => {
@@ -102,6 +104,10 @@ writePart('docs/verify.md', 'checks', await checkTable())
 writePart('schema/README.md', 'fields', reportFields())
 writePart('docs/aws-errors.md', 'messages of AWS', awsRefusals())
 writePart('actions/node-logs/README.md', 'messages of nodes', nodeMessages())
+for (const [name, inputs] of Object.entries(workflowInputs)) {
+  const file = `.github/workflows/${name}.yml`
+  write(file, withInputs(readFileSync(file, 'utf8'), inputs, file))
+}
 write('dist/package.json', '{ "type": "module" }\n')
 
 /** As input, so that a schema allows properties of later releases where its zod schema ignores them. */

@@ -3,6 +3,9 @@ import * as z from 'zod'
 import { actionYml, inputRows } from '../../bin/build/action-yml.ts'
 import { inputTable, withTables } from '../../bin/build/readme-tables.ts'
 import { finalScreen, runPicture } from '../../bin/build/run-picture.ts'
+import { workflowInputs } from '../../bin/build/workflow-inputs.ts'
+import { withInputs } from '../../bin/build/workflow-yml.ts'
+import { REUSABLE, reusable, textOf } from '../workflows/workflow-files.ts'
 
 const inputs = z.object({
   name: z.string().describe('Its name.'),
@@ -49,6 +52,37 @@ test('text around the tables is kept', () => {
     '# X\n\nWords.\n\n<!-- generated: inputs and outputs -->\n\nnew\n\n<!-- /generated -->\n\nMore words.\n',
   )
   expect(() => withTables('# X\n', 'new', 'README.md')).toThrow('README.md needs the marks')
+})
+
+test('the inputs of a workflow replace what is between its marks, with the type of their default', () => {
+  const workflow = (between: string) =>
+    `on:\n  workflow_call:\n    # generated from bin/build/workflow-inputs.ts\n${between}    # /generated\njobs: {} # kept\n`
+  const declared = {
+    name: { description: 'Default: none.', required: true },
+    size: { description: 'How big.', default: -1 },
+  } as const
+  expect(withInputs(workflow('    old\n'), declared, 'x.yml')).toBe(
+    workflow(`    inputs:
+      name:
+        description: 'Default: none.'
+        type: string
+        required: true
+      size:
+        description: How big.
+        type: number
+        default: -1
+`),
+  )
+  expect(() => withInputs('on: push\n', declared, 'x.yml')).toThrow('x.yml needs the marks')
+})
+
+test('every reusable workflow has the inputs of the table', () => {
+  const tabled = Object.entries(workflowInputs).map(([name, declared]) => ({
+    file: `${REUSABLE}/${name}.yml`,
+    declared,
+  }))
+  expect(tabled.map(({ file }) => file).toSorted()).toEqual(reusable.toSorted())
+  for (const { file, declared } of tabled) expect(textOf(file)).toBe(withInputs(textOf(file), declared, file))
 })
 
 test('a placeholder in a description is text, not HTML', () => {
