@@ -11,7 +11,7 @@ on:
         type: string
         required: true
       task:
-        description: create also resumes, and adds machines. delete uninstalls RKE2 from the machines
+        description: create also resumes, and adds machines. delete erases RKE2 and its data from the machines
         type: choice
         options: [create, delete]
         default: create
@@ -28,7 +28,7 @@ on:
         description: Agents (worker nodes). Empty for 2, or as many as the cluster has
         type: string
       ttl:
-        description: Lifetime from now, such as 30d. Then the scheduled teardown deletes the cluster. Enter keep to leave the expiry unchanged, or when deleting
+        description: Lifetime from now, such as 30d. Then a sweep erases RKE2 and its data. Enter keep when deleting, or to leave the expiry unchanged (a new cluster then gets 4h)
         type: string
         required: true # a default would change the expiry of an existing cluster
       drills:

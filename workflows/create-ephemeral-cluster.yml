@@ -21,18 +21,18 @@ on:
         options: [aws, local]
         default: aws
       servers:
-        description: Servers (control plane and etcd). default is 3, or as many as the cluster has
+        description: Servers (control plane and etcd). On the runner, default is 3. On AWS it is what config says or the cluster has, or else 3
         type: choice
         options: [default, '1', '3', '5', '7']
         default: default
       agents:
-        description: Agents (worker nodes). Empty for 3 (none on the runner), or as many as the cluster has
+        description: Agents (worker nodes). Empty for what config says or the cluster has, or else 3 (none on the runner)
         type: string
       rke2-version:
-        description: stable, latest, a minor such as v1.35, or exact. Empty for stable, or what config says
+        description: stable, latest, a minor such as v1.35, or exact. Empty for what config says or the cluster has, or else stable
         type: string
       ttl:
-        description: Lifetime from now, such as 90m. Empty for 4h, or unchanged
+        description: Lifetime from now, such as 90m. Then the machines and their disks are deleted. Empty for what config says or the current expiry, or else 4h
         type: string
       config:
         description: More settings as YAML, or the path of a file with them. Empty for .github/cluster.yaml, if it exists

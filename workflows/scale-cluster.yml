@@ -13,7 +13,7 @@ on:
       agents:
         description: Agents. Leave empty for no change
       confirm:
-        description: Repeat the name to allow the loss of data on local volumes
+        description: Repeat the name to remove nodes even if their local volumes are lost, or their pods fit nowhere else
       dry-run:
         description: Only show the plan
         type: boolean

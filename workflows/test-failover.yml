@@ -1,4 +1,4 @@
-# Installs your application on three servers, powers one off that runs it, and fails if it doesn't serve without it.
+# Installs your application on three servers, powers off a server that runs it, and fails if the application stops serving.
 # Copy to .github/workflows/ of your repository, and replace "shop", the chart and the URL with your own. It needs no AWS account and no secret.
 name: test-failover
 

@@ -1,5 +1,5 @@
-# Copy to .github/workflows/ of your repository. Start it manually to upgrade RKE2, one node at a time, while
-# your tests run. If it stops, run it again to resume.
+# Copy to .github/workflows/ of your repository. Start it manually to upgrade RKE2 while your tests run: servers one at a time,
+# then agents in batches. If it stops, run it again to resume.
 # Set the repository variables RKE2_ROLE (ARN of the IAM role) and AWS_REGION first.
 name: upgrade-cluster
 
