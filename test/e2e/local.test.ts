@@ -80,6 +80,7 @@ test('the datacenter survives a server’s power loss behind the real nginx and 
     expect.stringMatching(/✓ lose-one-server +demo-server-\d was powered off/),
   ])
   expect(show.output()).toContain('On your real machines, such drills are skipped.')
+  expect(show.output()).not.toContain('erases RKE2')
 })
 
 test('npm start: three servers and three agents are created, verified and deleted', async () => {

@@ -58,7 +58,9 @@ export const upPlanner: Planner<unknown, UpPlan> = {
         `nothing is restored, because ${spec.clusterName} was already restored from ${spec.restoreFrom} and keeps its current data`,
       )
     const isNew = changes?.progress !== 'started'
-    return { steps: [], restore, copy, isNew, withImages: await planImages(context), mayDelete: !wasRestored }
+    const withImages = await planImages(context)
+    lifecycleFor(spec).warnOfLifetime?.(context)
+    return { steps: [], restore, copy, isNew, withImages, mayDelete: !wasRestored }
   },
 }
 

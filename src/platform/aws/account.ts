@@ -14,6 +14,8 @@ export const account = z.object({
   credentials: credentials.optional(),
   /** The endpoint of a local cloud whose "own" machines are sandboxes of the command `local`, so that drills may cut their power. */
   site: z.string().optional(),
+  /** Set by the command `local`, whose machines end with it, so that no sweep reaches them. */
+  endsWithCommand: z.boolean().optional(),
   /** Set for a local cloud that is there to run workloads, not to stand in for AWS in a test. */
   local: z
     .object({

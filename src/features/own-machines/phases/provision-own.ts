@@ -42,6 +42,7 @@ import {
   wantedMachines,
 } from './registered-machines.ts'
 import { restoreOne } from './restore-machines.ts'
+import { warnOfDefaultLifetime } from './warn-of-default-lifetime.ts'
 
 export const ownLifecycle: MachineLifecycle = {
   provision,
@@ -56,6 +57,7 @@ export const ownLifecycle: MachineLifecycle = {
       : `${name} is offline, so what the cluster installed could not be removed from it`,
   awaitedMachines,
   assertEnoughStay,
+  warnOfLifetime: warnOfDefaultLifetime,
   assertPlannable() {
     throw new UserError('machines: own: plan does not support your own machines yet', {
       code: 'plan-unsupported',

@@ -161,6 +161,7 @@ async function onCloud(stage: Stage): Promise<Result> {
   useCloud(cloud)
   const sources = { 'channel-url': options['channel-url'], 'artifact-url': options['artifact-url'] }
   useAccount({
+    endsWithCommand: true,
     ...(isForWorkloads(call) && accountOf(cloud.ready, { sources, endsWithJob: false })),
     // Not at the edge, where Kubernetes waits longer for a lost node than the drills do.
     ...(options.topology === 'datacenter' && { site: cloud.ready.endpoint }),
