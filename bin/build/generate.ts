@@ -12,10 +12,11 @@ import type { ActionDefinition } from '../../src/runtime/define-action.ts'
 import { reportSchema } from '../../src/verify/report/report.ts'
 import { actionIndex } from './action-index.ts'
 import { actionYml, inputRows } from './action-yml.ts'
-import { iamPolicies, permissionTable } from './iam-policies.ts'
+import { iamPolicies, permissionTables } from './iam-policies.ts'
 import { awsRefusals, nodeMessages } from './known-messages.ts'
-import { checkTable, commandTable, exitCodeTable, groupedInputs, reportFields } from './program-tables.ts'
+import { checkTable, commandTable, exitCodeTable, groupedInputs } from './program-tables.ts'
 import { firstReadme, outputTable, readmeTables, withTables } from './readme-tables.ts'
+import { reportFieldTables } from './report-fields.ts'
 import { PICTURE, RECORDING, runPicture } from './run-picture.ts'
 
 /** Leaves a file alone that is up to date, as linters may be reading it. */
@@ -92,14 +93,14 @@ writeCliEntry('dist/local-cloud/show.js', "['local', ...process.argv.slice(2)]")
 for (const name of ['heartbeat', 'session', 'verification'])
   write(`dist/${name}/index.js`, `import { ${name} } from '../index.js'\nawait ${name}()\n`)
 for (const [file, text] of Object.entries(iamPolicies())) write(file, text)
-writePart('policies/README.md', 'permissions', permissionTable())
+writePart('policies/README.md', 'permissions', permissionTables())
 write(PICTURE, runPicture(readFileSync(RECORDING, 'utf8')))
 writePart('docs/inputs.md', 'inputs', groupedInputs())
 writePart('docs/inputs.md', 'outputs', outputTable(cluster.outputs))
 writePart('docs/command-line.md', 'commands', commandTable())
 writePart('docs/command-line.md', 'exit codes', exitCodeTable())
 writePart('docs/verify.md', 'checks', await checkTable())
-writePart('schema/README.md', 'fields', reportFields())
+writePart('schema/README.md', 'fields', reportFieldTables())
 writePart('docs/aws-errors.md', 'messages of AWS', awsRefusals())
 writePart('actions/node-logs/README.md', 'messages of nodes', nodeMessages())
 write('dist/package.json', '{ "type": "module" }\n')

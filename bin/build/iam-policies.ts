@@ -1,13 +1,21 @@
 import { balancerStatements } from '../../src/decisions/balancer/balancer-policy.ts'
 import { permissions } from '../../src/decisions/permissions/all-permissions.ts'
 import { keyStatements, nodePolicy } from '../../src/decisions/permissions/node-policy.ts'
-import { POLICY_ROLES } from '../../src/decisions/permissions/permission.ts'
+import {
+  type IamCondition,
+  OURS,
+  type Permission,
+  POLICY_ROLES,
+  TAGGED,
+} from '../../src/decisions/permissions/permission.ts'
 import { rolePolicy } from '../../src/decisions/permissions/role-policy.ts'
 import { trustPolicy } from '../../src/decisions/permissions/trust-policy.ts'
 import { volumeStatements } from '../../src/decisions/permissions/volume-policy.ts'
 import { snapshotStatements } from '../../src/features/backups/decisions/snapshot-policy.ts'
 import { imagesBucketStatements } from '../../src/features/container-images/decisions/images-bucket-policy.ts'
+import { groupBy } from '../../src/runtime/group-by.ts'
 import { table } from '../../src/runtime/markdown-table.ts'
+import { code } from './readme-tables.ts'
 
 const json = (value: unknown) => `${JSON.stringify(value, null, 2)}\n`
 
@@ -40,12 +48,52 @@ export const iamPolicies = (): Readonly<Record<string, string>> => ({
   ),
 })
 
-/** A Markdown table of permissions: who needs them, on which resources, and why. */
-export function permissionTable(): string {
-  const rows = permissions.map(({ action, roles, resource, except, condition, why }) => {
-    const resources = except ? `all but \`${except.join('`, `')}\`` : `\`${resource}\``
-    const on = condition ? `${resources}, if \`${JSON.stringify(condition)}\`` : resources
-    return [`\`${action}\``, roles.join(', '), on, why]
-  })
-  return table(['action', 'roles', 'on', 'for'], rows)
+/** The two conditions that most permissions have, by the names that policies/README.md uses for them. */
+const NAMED_CONDITIONS = [
+  { name: 'has-tag', condition: OURS, meaning: 'The resource belongs to a cluster.' },
+  { name: 'sets-tags', condition: TAGGED, meaning: 'The request sets the cluster’s name and its expiry.' },
+]
+
+function describeCondition(condition: IamCondition): string {
+  const text = JSON.stringify(condition)
+  const named = NAMED_CONDITIONS.find((one) => JSON.stringify(one.condition) === text)
+  return named ? `*${named.name}*` : code(text)
 }
+
+function describeScope({ resource, except, condition }: Permission): string {
+  const resources = except ? `all but ${except.map(code).join(', ')}` : code(resource)
+  return condition ? `${resources} if ${describeCondition(condition)}` : resources
+}
+
+/** A line for each reason, with the actions that it explains. */
+const describeActions = (granted: readonly Permission[]): string =>
+  [...groupBy(granted, ({ why }) => why)]
+    .map(([why, same]) => `${same.map(({ action }) => code(action)).join(', ')}: ${why}`)
+    .join('<br> ')
+
+const scopeTable = (granted: readonly Permission[]): string =>
+  table(
+    ['resource', 'actions and reasons'],
+    [...groupBy(granted, describeScope)].map(([scope, same]) => [scope, describeActions(same)]),
+  )
+
+/** Every permission with its resources and its reason, in a table for each set of policies. */
+export function permissionTables(): string {
+  const legend = table(
+    ['condition', 'meaning', 'JSON'],
+    NAMED_CONDITIONS.map(({ name, condition, meaning }) => [
+      `*${name}*`,
+      meaning,
+      code(JSON.stringify(condition)),
+    ]),
+  )
+  const inOrder = permissions.toSorted((one, other) => rankOf(one) - rankOf(other))
+  const sections = [...groupBy(inOrder, ({ roles }) => roles.join(', '))].map(
+    ([policies, granted]) => `### ${policies}\n\n${scopeTable(granted)}`,
+  )
+  return [legend, ...sections].join('\n\n')
+}
+
+/** By the first policy, and then by the number of policies that share the permission. */
+const rankOf = ({ roles }: Permission): number =>
+  Math.min(...roles.map((role) => POLICY_ROLES.indexOf(role))) * POLICY_ROLES.length + roles.length

@@ -30,13 +30,6 @@ const REFUSALS: readonly Refusal[] = [
   { name: 'InvalidClientTokenId' },
   { name: 'UnauthorizedOperation' },
   { name: 'OptInRequired' },
-  { name: 'VpcLimitExceeded' },
-  { name: 'SecurityGroupLimitExceeded' },
-  { name: 'RulesPerSecurityGroupLimitExceeded' },
-  { name: 'TooManyLoadBalancers' },
-  { name: 'TooManyTargetGroups' },
-  { name: 'LimitExceeded', message: 'Cannot exceed quota for RolesPerAccount' },
-  { name: 'LimitExceeded', message: 'Cannot exceed quota for InstanceProfilesPerAccount' },
 ]
 
 /** Errors of AWS, with the hints that a run prints. */
