@@ -7,31 +7,31 @@ branding:
   color: blue
 inputs:
   cluster-name:
-    description: Name of the cluster, and the tag on all its resources. In a GitHub job, the root action and provision-nodes create a temporary cluster without it, and later steps use that one.
+    description: Name of the cluster. Without it, the root action and provision-nodes create a temporary cluster, which the job’s later steps use.
     required: false
   aws-region:
     description: "AWS region. Default: AWS_REGION."
     required: false
   on-busy:
-    description: "If another run is using the cluster: fail, or wait up to timeout."
+    description: Whether to `fail` or `wait` (up to `timeout`) if another run is using the cluster.
     required: false
     default: fail
   timeout:
-    description: Timeout for each wait. A phase may have several.
+    description: Time limit for each wait, such as for nodes to join. It doesn’t limit the whole run.
     required: false
     default: 20m
   backup-to:
-    description: "Where to store backups: s3://BUCKET/FOLDER, with a subfolder per cluster. Default: a server’s disk."
+    description: "Where to store backups: s3://BUCKET/FOLDER. Each cluster gets a subfolder. Default: a server’s disk."
     required: false
   backup-every:
-    description: Backup interval, such as 6h, or 1d for midnight UTC. 0s turns it off. Requires backup-to.
+    description: Backup interval, such as 6h, or 1d for midnight UTC. 0s turns it off. Requires `backup-to`.
     required: false
   backup-keep:
     description: "Number of backups to keep in S3. Older ones are deleted once a new backup is verified. Default: 14."
     required: false
 outputs:
   backup:
-    description: URL of the snapshot, for restore-from. Without backup-to, its path on the server.
+    description: URL of the snapshot, for `restore-from`. Without `backup-to`, its path on the server.
   objects:
     description: Number of Kubernetes objects in the snapshot.
 runs:

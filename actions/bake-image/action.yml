@@ -10,42 +10,42 @@ inputs:
     description: "AWS region. Default: AWS_REGION."
     required: false
   volume-size:
-    description: "Size of the image’s root volume in GiB. Machines with a smaller volume-size can’t start from it. Default: 20."
+    description: "Size of the image’s root volume in GiB. Clusters with a smaller `volume-size` don’t use the image. Default: 20."
     required: false
   image:
-    description: "Operating system: ubuntu-24.04, ubuntu-22.04, amazon-linux-2023, or the id of an AMI with the SSM agent. Default: ubuntu-24.04."
+    description: "Operating system: `ubuntu-24.04`, `ubuntu-22.04`, `amazon-linux-2023`, or the id of an AMI with the SSM agent. Default: ubuntu-24.04."
     required: false
   on-busy:
-    description: "If another run is using the cluster: fail, or wait up to timeout."
+    description: Whether to `fail` or `wait` (up to `timeout`) if another run is using the cluster.
     required: false
     default: fail
   timeout:
-    description: Timeout for each wait. A phase may have several.
+    description: Time limit for each wait, such as for nodes to join. It doesn’t limit the whole run.
     required: false
     default: 20m
   vpc-id:
-    description: "VPC to use. Default: the VPC of subnet-ids, or the region’s default VPC."
+    description: "VPC to use. Default: the VPC of `subnet-ids`, or the region’s default VPC."
     required: false
   subnet-ids:
-    description: "Subnets to use, one per zone, in one VPC. Default: one per zone, all public, or all private with access to AWS."
+    description: "Subnets to use, one per zone. Default: either public subnets, or private ones that can reach AWS."
     required: false
   security-group-ids:
-    description: Extra security groups for all machines, for example to reach a database.
+    description: Up to four extra security groups for all machines.
     required: false
   create-vpc:
-    description: "Create a VPC with public subnets in three zones (more with min-zones). It is deleted with the cluster. Default: false."
+    description: "Create a VPC with public subnets in at least three zones. It is deleted with the cluster. Default: false."
     required: false
   vpc-cidr:
-    description: "CIDR range for create-vpc. Default: 10.40.0.0/16."
+    description: "CIDR range for `create-vpc`. Default: 10.40.0.0/16."
     required: false
   create-endpoints:
-    description: "Create VPC endpoints for the SSM agent, for subnets without internet access. They are deleted with the cluster. Default: false."
+    description: "Create the VPC endpoints that subnets without internet access need. They are deleted with the cluster. Default: false."
     required: false
   tags:
-    description: Tags for all resources, as key=value.
+    description: Up to 35 tags for all resources, as key=value.
     required: false
   instance-profile:
-    description: "Existing instance profile for all nodes. Default: a new one for servers, and a more limited one for agents."
+    description: "Existing instance profile for all nodes. Default: new ones for servers and for agents."
     required: false
   permissions-boundary:
     description: Permissions boundary for the nodes’ IAM roles.
@@ -57,25 +57,25 @@ inputs:
     description: "ARN of the KMS key for the cluster’s tokens, kubeconfig and settings. Default: the key from `rke2-action setup`, otherwise aws/ssm, which the whole account can use."
     required: false
   rke2-version:
-    description: "RKE2 version: stable, latest, a minor version (v1.35), or an exact one (v1.35.4+rke2r1). The v is optional, and v1.35.4 means v1.35.4+rke2r1."
+    description: "RKE2 version: `stable`, `latest`, a minor version (v1.35), or an exact one (v1.35.4+rke2r1). v1.35.4 means v1.35.4+rke2r1."
     required: false
     default: stable
   channel-url:
     description: "URL of RKE2’s release channels. Default: https://update.rke2.io/v1-release/channels."
     required: false
   artifact-url:
-    description: "Where nodes download RKE2, as <version>/<file>. Use a mirror for air-gapped clusters. Default: https://github.com/rancher/rke2/releases/download."
+    description: "URL under which nodes download RKE2, as <version>/<file>. Default: https://github.com/rancher/rke2/releases/download."
     required: false
   instance-type:
     description: Instance types for the temporary machine, in order of preference. They determine the image’s architecture.
     required: false
     default: t3.large
   image-ttl:
-    description: Lifetime of the image. After expiry, sweep deletes the image and its snapshots.
+    description: Lifetime of the image, at least 1d. Afterwards, a sweep deletes it and its snapshots once no machine uses it.
     required: false
     default: 30d
   import:
-    description: Import the container images into containerd while baking. This saves each new machine half a minute of CPU time.
+    description: Import RKE2’s container images into containerd while baking, so that new machines don’t have to.
     required: false
     default: "false"
 outputs:

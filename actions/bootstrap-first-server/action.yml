@@ -1,43 +1,43 @@
 # Generated from src/ by `npm run bundle`. Edit the zod schema of the action instead.
 name: Bootstrap the first RKE2 server
-description: Starts the cluster’s first server, with the Cilium values already in place.
+description: Starts RKE2 on the first server, which initializes etcd and the Kubernetes API.
 author: rke2-action
 branding:
   icon: play-circle
   color: blue
 inputs:
   cluster-name:
-    description: Name of the cluster, and the tag on all its resources. In a GitHub job, the root action and provision-nodes create a temporary cluster without it, and later steps use that one.
+    description: Name of the cluster. Without it, the root action and provision-nodes create a temporary cluster, which the job’s later steps use.
     required: false
   aws-region:
     description: "AWS region. Default: AWS_REGION."
     required: false
   config:
-    description: Settings as YAML or a file path, with input names as keys. An input that you set overrides the file.
+    description: Settings as YAML or a file path, with input names as keys. Inputs that you set override it.
     required: false
   topology:
-    description: "Preset for machines, balancer, mesh and network. cloud: EC2 behind a network load balancer. datacenter: your own machines behind nginx and keepalived. edge: your own machines at several sites, connected by Tailscale. Default: cloud."
+    description: "Preset for `machines`, `balancer`, `mesh` and `network`. `cloud`: EC2 behind a network load balancer. `datacenter`: your own machines behind nginx. `edge`: your own machines, connected by Tailscale. Default: cloud."
     required: false
   servers:
-    description: "Number of servers (control plane and etcd): 1, 3, 5 or 7. Default: 3, or 1 with topology: edge."
+    description: "Number of servers (control plane and etcd): 1, 3, 5 or 7. Default: 3, or 1 with `topology: edge`."
     required: false
   agents:
-    description: "Number of agents (workers), 0 to 1000. More than 256 nodes need a larger cluster-cidr. Default: 3, or 2 with topology: edge."
+    description: "Number of agents (workers), 0 to 1000. Default: 3, or 2 with `topology: edge`."
     required: false
   hold-on-failure:
-    description: If the step fails, keep the cluster at least this long for debugging, and print how to open a shell. With teardown, later steps count too. A cancelled job keeps nothing.
+    description: If the step fails, keep the cluster at least this long for debugging. With `teardown`, this also applies if a later step fails. It doesn’t apply to a cancelled job.
     required: false
   on-busy:
-    description: "If another run is using the cluster: fail, or wait up to timeout. Default: fail."
+    description: "Whether to `fail` or `wait` (up to `timeout`) if another run is using the cluster. Default: fail."
     required: false
   timeout:
-    description: "Timeout for each wait. A phase may have several. Default: 20m."
+    description: "Time limit for each wait, such as for nodes to join. It doesn’t limit the whole run. Default: 20m."
     required: false
   tls-san:
-    description: Extra names and addresses for the API certificate, besides the load balancer’s. At most 30 kB.
+    description: Extra names and addresses for the API’s certificate.
     required: false
   network:
-    description: "Timeouts of etcd and Kubernetes. lan: RKE2’s defaults. wan: for several sites. edge: nodes may be offline for a minute. Default: edge with topology: edge, otherwise lan."
+    description: "Preset for the timeouts of etcd and Kubernetes. `lan`: RKE2’s defaults. `wan`: for several sites. `edge`: nodes may be offline for a minute. Default: `lan`, or `edge` with `topology: edge`."
     required: false
   cluster-cidr:
     description: "CIDR range for pods. Each node gets a /24, so a /16 fits 256 nodes. Default: 10.42.0.0/16."
@@ -46,54 +46,54 @@ inputs:
     description: "CIDR range for services. Default: 10.43.0.0/16."
     required: false
   artifact-url:
-    description: "Where nodes download RKE2, as <version>/<file>. Use a mirror for air-gapped clusters. Default: https://github.com/rancher/rke2/releases/download."
+    description: "URL under which nodes download RKE2, as <version>/<file>. Default: https://github.com/rancher/rke2/releases/download."
     required: false
   server-taints:
-    description: "Taints for servers, key=value:Effect. Not applied without agents. RKE2’s install Jobs must tolerate them. Default: CriticalAddonsOnly=true:NoExecute."
+    description: "Taints for servers, as key=value:Effect, or `none`. Ignored without agents. RKE2’s install Jobs must tolerate them. Default: CriticalAddonsOnly=true:NoExecute."
     required: false
   server-labels:
-    description: Labels for servers, key=value.
+    description: Labels for servers, as key=value.
     required: false
   rke2-config:
-    description: RKE2’s config.yaml for all nodes, as YAML or a file path. Agents get only the agent keys. Unknown keys are rejected.
+    description: RKE2’s config.yaml for all nodes, as YAML or a file path. Agents get only the keys that apply to them.
     required: false
   rke2-server-config:
-    description: RKE2 settings for servers only. They override rke2-config; key+ appends to a list.
+    description: Overrides of `rke2-config` for servers. `key+` appends to a list.
     required: false
   registries:
-    description: RKE2’s registries.yaml, as YAML or a file path. Passwords reach the nodes through Parameter Store.
+    description: RKE2’s registries.yaml, with mirrors and passwords, as YAML or a file path.
     required: false
   audit-policy:
-    description: Kubernetes audit policy, as YAML or a file path. Servers log to /var/lib/rancher/rke2/server/logs/audit.log.
+    description: Kubernetes audit policy, as YAML or a file path.
     required: false
   pod-security:
-    description: "Pod Security Standard for unlabelled namespaces: privileged, baseline or restricted; or an admission file with your own exemptions, as YAML or a file path. Default: privileged, or restricted with profile: cis in rke2-config."
+    description: "Pod Security Standard for unlabelled namespaces: `privileged`, `baseline` or `restricted`. Also takes an admission configuration, as YAML or a file path. Default: `privileged`, or `restricted` with RKE2’s CIS profile."
     required: false
   manifests:
-    description: "Manifests for RKE2 to apply at startup: a directory, a file or YAML. A HelmChartConfig customizes a bundled chart."
+    description: "Manifests to apply once, when the cluster is created: a directory, a file or YAML."
     required: false
   storage:
-    description: "Default StorageClass of a new cluster. local: directories on the nodes. ebs: EBS volumes, deleted with the cluster. none: install your own. Default: local."
+    description: "Default StorageClass of a new cluster. `local`: directories on the nodes. `ebs`: EBS volumes, deleted with the cluster. `none`: install your own. Default: local."
     required: false
   cloud-provider:
-    description: "none or aws. aws gives a new cluster a load balancer for each LoadBalancer Service. They are deleted with the cluster. Default: none."
+    description: "`none` or `aws`. With `aws`, each LoadBalancer Service gets a load balancer, which is deleted with the cluster. Only for a new cluster. Default: none."
     required: false
   hubble:
-    description: "Enable Hubble, with relay and UI. Default: true."
+    description: "Enable Cilium’s Hubble, with relay and UI. Default: true."
     required: false
   wireguard:
-    description: "Encrypt pod traffic with WireGuard. Default: true, unless Tailscale already encrypts it."
+    description: "Encrypt pod traffic with WireGuard. Default: `true`, unless Tailscale encrypts it."
     required: false
   cilium-values:
-    description: Values or a HelmChartConfig for rke2-cilium, as YAML or a file path. Unknown keys and values that can’t work on AWS are rejected.
+    description: Helm values or a HelmChartConfig for rke2-cilium, as YAML or a file path.
     required: false
 outputs:
   cluster:
-    description: "JSON without secrets: name, region, endpoint (the API), host (the load balancer), servers and agents (names and private addresses). With expose, exposed has each port’s host:port. With cloud: local, endpoint, host and exposed are on this runner’s loopback."
+    description: JSON with `name`, `region`, `endpoint` (the API), `host` (the load balancer), `servers` and `agents` (names and private addresses), and `exposed` (host:port for each port in `expose`). It has no secrets.
   rke2-version:
     description: The exact RKE2 version, such as v1.35.4+rke2r1.
   expires-at:
-    description: The cluster’s expiry in UTC, such as 2026-11-21T19:00:00Z. Year 9999 if protected.
+    description: When the cluster expires, such as 2026-11-21T19:00:00Z. The year is 9999 if it is protected.
   failure:
     description: "If the step fails: the action’s name and the cause in one line, for a commit status."
 runs:

@@ -1,38 +1,38 @@
 # Generated from src/ by `npm run bundle`. Edit the zod schema of the action instead.
 name: Check the inputs of a reusable workflow
-description: Validates a call of cluster-up, cluster-own-machines or cluster-local before anything is created.
+description: Validates the inputs of a reusable workflow before anything is created.
 author: rke2-action
 branding:
   icon: check-square
   color: blue
 inputs:
   checks:
-    description: "Checks to run: all, or any of machines, etcd, api, balancer, ingress, leases, nodes, zones, cilium, components, pods, connectivity, ports, encryption, hubble, mesh, certificates, clock, disk, snapshots, secrets, policies, conformance, cis, connectivity-test. !name excludes a check."
+    description: "Checks to run: `all`, or any of machines, etcd, api, balancer, ingress, leases, nodes, zones, cilium, components, pods, connectivity, ports, encryption, hubble, mesh, certificates, clock, disk, snapshots, secrets, policies, conformance, cis, connectivity-test. `!name` excludes a check."
     required: false
     default: all
   profile:
-    description: "What checks: all includes. standard: everything except cis and connectivity-test. local: also omits conformance, which pulls images. quick: starts no pods, so it also omits pods, policies and most of connectivity. full: standard, every drill that the number of servers allows except lose-quorum, and cis if rke2-config has profile: cis. Named checks and drills always run. Default: standard."
+    description: "Which checks `all` stands for. `standard`: all except cis and connectivity-test. `local`: also omits conformance. `quick`: omits every test that starts pods. `full`: adds to `standard` every possible drill except lose-quorum, and cis on a hardened cluster. Named checks always run. Default: standard."
     required: false
   conformance:
-    description: "Which conformance tests to run, in any profile. smoke: five (minutes). quick: all parallel tests (half an hour). certified: all, serially, as the CNCF requires (hours; evicts pods). Default: smoke, if the profile includes it."
+    description: "Which conformance tests to run. `smoke`: five tests (minutes). `quick`: all parallel tests (half an hour). `certified`: all, as the CNCF requires (hours; evicts pods). Default: `smoke`, if `profile` includes conformance."
     required: false
   connectivity-test:
-    description: "Also run Cilium’s connectivity test. smoke: pods, services and nodes, without policies (minutes). offline: all tests without internet access (half an hour). full: all tests."
+    description: "Also run Cilium’s connectivity test. `smoke`: pods, services and nodes (minutes). `offline`: all tests that need no internet (half an hour). `full`: all tests."
     required: false
   skip-checks:
-    description: "Checks to skip through a date, one per line, with a reason for the report. Example: zones until 2027-03-01: only two zones here."
+    description: "Checks to skip until a date, one per line, such as `zones until 2027-03-01: only two zones here`."
     required: false
     default: ""
   known-failures:
-    description: Failures to report as warnings, as YAML or a file path, each with check, pattern, reason and until. For connectivity, ports, conformance, cis and connectivity-test.
+    description: Failures to report as warnings, as YAML or a file path. Each has `check`, `pattern`, `reason` and `until`. Works for connectivity, ports, conformance, cis and connectivity-test.
     required: false
     default: ""
   settle-time:
-    description: How long to retry a failed check; 0s means no retry. Load balancer targets that are still registering get 5 minutes.
+    description: How long to retry a failed check. Load balancer targets that are still registering get 5 minutes.
     required: false
     default: 60s
   drills:
-    description: "Failures to cause, measure and repair once all checks pass: none, or any of lose-one-server, lose-leader, restart-servers, lose-agent, partition-server, lose-zone, lose-balancer, lose-link, lose-quorum."
+    description: "Failures to cause and measure once all checks pass: `none`, or any of lose-one-server, lose-leader, restart-servers, lose-agent, partition-server, lose-zone, lose-balancer, lose-link, lose-quorum."
     required: false
     default: none
   cloud:
@@ -62,9 +62,9 @@ inputs:
     default: ""
 outputs:
   config:
-    description: "With cloud: local, the path of a copy of config without the settings that only AWS has. Empty if it has none."
+    description: "With `cloud: local`, the path of a copy of `config` without the settings that only apply on AWS. Empty if there are no such settings."
   logs-of:
-    description: The setting of this name in config.
+    description: The value of `logs-of` in `config`.
   deadline:
     description: When the job’s verification and command must end, so that time is left for a diagnosis. In UTC.
   failure:

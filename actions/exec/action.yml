@@ -7,10 +7,10 @@ branding:
   color: blue
 inputs:
   cluster-name:
-    description: Name of the cluster, and the tag on all its resources. In a GitHub job, the root action and provision-nodes create a temporary cluster without it, and later steps use that one.
+    description: Name of the cluster. Without it, the root action and provision-nodes create a temporary cluster, which the job’s later steps use.
     required: false
   on:
-    description: "Nodes to run on, separated by commas: all, servers, agents, a node group, or names such as demo-agent-1 or agent-1."
+    description: "Nodes to run on, separated by commas: `all`, `servers`, `agents`, a node group, or names such as agent-1."
     required: true
   timeout:
     description: Stop the command after this long.
@@ -20,7 +20,7 @@ inputs:
     description: "AWS region. Default: AWS_REGION."
     required: false
   run:
-    description: "The script, at most 16 KiB. Without a #! line, it runs in bash -e -o pipefail. Don’t include or print secrets, because Systems Manager keeps scripts and output for 30 days."
+    description: "The script, at most 16 KiB. Without a #! line, it runs in `bash -e -o pipefail`. Don’t include or print secrets, because Systems Manager keeps scripts and output for 30 days."
     required: true
 outputs:
   exit-code:

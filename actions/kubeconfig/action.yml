@@ -7,13 +7,13 @@ branding:
   color: blue
 inputs:
   cluster-name:
-    description: Name of the cluster, and the tag on all its resources. In a GitHub job, the root action and provision-nodes create a temporary cluster without it, and later steps use that one.
+    description: Name of the cluster. Without it, the root action and provision-nodes create a temporary cluster, which the job’s later steps use.
     required: false
   aws-region:
     description: "AWS region. Default: AWS_REGION."
     required: false
   api-access:
-    description: "How kubectl reaches the API. session: through Systems Manager. balancer: through the load balancer, if this machine may reach it."
+    description: "How kubectl reaches the API. `session`: through a Systems Manager tunnel. `balancer`: through the load balancer, if this machine may reach it."
     required: false
     default: session
 outputs:

@@ -18,7 +18,7 @@ outputs:
   saved:
     description: "The saved clusters as a JSON list: id, name, cluster (the original), servers, agents, status (ready, expired, replaced, incomplete), rke2Version, savedAt, expiresAt, gib and usdPerMonth."
   backups:
-    description: "With the input backups, a JSON list: url (for restore-from), takenAt and bytes. By folder, then the oldest first."
+    description: "With the input `backups`, a JSON list: url (for `restore-from`), takenAt and bytes. Sorted by folder, oldest first."
 runs:
   using: node24
   main: ../../dist/list/index.js

@@ -1,13 +1,13 @@
 # Generated from src/ by `npm run bundle`. Edit the zod schema of the action instead.
 name: Load images into an RKE2 cluster
-description: Loads container images from Docker, Podman or archives into every node, without a registry. Nodes that join later get them too.
+description: Loads container images from Docker, Podman or archives into every node, without a registry.
 author: rke2-action
 branding:
   icon: upload
   color: blue
 inputs:
   cluster-name:
-    description: Name of the cluster, and the tag on all its resources. In a GitHub job, the root action and provision-nodes create a temporary cluster without it, and later steps use that one.
+    description: Name of the cluster. Without it, the root action and provision-nodes create a temporary cluster, which the job’s later steps use.
     required: false
   aws-region:
     description: "AWS region. Default: AWS_REGION."
@@ -16,14 +16,14 @@ inputs:
     description: "Container images to load into every node: names in Docker or Podman (shop:pr), or archives (app.tar)."
     required: true
   images-bucket:
-    description: "Your own bucket for transferring images: s3://BUCKET/FOLDER. Default: a bucket that is deleted with the cluster."
+    description: "Your own bucket for transferring images: s3://BUCKET/FOLDER. Default: one that is deleted with the cluster."
     required: false
   on-busy:
-    description: "If another run is using the cluster: fail, or wait up to timeout."
+    description: Whether to `fail` or `wait` (up to `timeout`) if another run is using the cluster.
     required: false
     default: fail
   timeout:
-    description: Timeout for each wait. A phase may have several.
+    description: Time limit for each wait, such as for nodes to join. It doesn’t limit the whole run.
     required: false
     default: 20m
 outputs: {}

@@ -11,7 +11,7 @@ inputs:
     required: false
     default: "20"
   rke2:
-    description: "Run real RKE2, so that workloads, Services, volumes, `kubectl create` and `helm install` work. Set a channel (`stable`, `v1.35`), a version (`v1.35.4+rke2r1`), a release URL, or a directory with the tarball, images and checksums in `<version>/`. Requires sudo, and 1.6 GiB of memory per server and 0.7 GiB per agent. Default: a simulation that runs no containers."
+    description: "The real RKE2 release to run, which workloads need: a channel (`stable`, `v1.35`), a version, a release URL, or a directory with the tarball, images and checksums in `<version>/`. Requires sudo, and 1.6 GiB of memory per server and 0.7 GiB per agent. Default: a simulation that runs no containers."
     required: false
   channel-url:
     description: "URL of the release channels for `rke2`. Default: update.rke2.io."
@@ -29,7 +29,7 @@ inputs:
     description: "Path of an IAM policy to enforce, such as policies/deploy.json. Default: all calls are allowed."
     required: false
   account:
-    description: new simulates the limits of a new AWS account, which refuses load balancers, most instance types, and the first launches.
+    description: "`established` or `new`. A new AWS account refuses load balancers, most instance types, and the first launches."
     required: false
     default: established
   control-plane:
@@ -37,15 +37,15 @@ inputs:
     required: false
     default: auto
   topology:
-    description: "datacenter adds real nginx and keepalived for machines outside EC2, downloaded if missing. edge adds a tailnet, with real Tailscale if it was built, otherwise a plain tunnel. Default: cloud."
+    description: "What to simulate besides EC2. `cloud`: nothing. `datacenter`: own machines behind real nginx and keepalived, downloaded if missing. `edge`: a tailnet, with real Tailscale if it was built, otherwise a plain tunnel. Default: cloud."
     required: false
 outputs:
   endpoint:
     description: URL of the AWS APIs, also exported as AWS_ENDPOINT_URL for later steps.
   channel-url:
-    description: "Value for `channel-url` of the cluster actions: the local RKE2 release channels."
+    description: Pass this as `channel-url` to the step that creates the cluster.
   artifact-url:
-    description: "Value for `artifact-url` of the cluster actions: the local mirror of the RKE2 artifacts, at its address on the nodes."
+    description: Pass this as `artifact-url` to the same step.
 runs:
   using: node24
   main: ../../dist/local-cloud/action/index.js

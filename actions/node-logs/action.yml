@@ -1,23 +1,23 @@
 # Generated from src/ by `npm run bundle`. Edit the zod schema of the action instead.
 name: Fetch logs and state of every node
-description: Saves the logs and state of every machine to files, without secrets.
+description: Saves the logs and state of every machine to files, with secrets removed.
 author: rke2-action
 branding:
   icon: file-text
   color: blue
 inputs:
   cluster-name:
-    description: Name of the cluster, and the tag on all its resources. In a GitHub job, the root action and provision-nodes create a temporary cluster without it, and later steps use that one.
+    description: Name of the cluster. Without it, the root action and provision-nodes create a temporary cluster, which the job’s later steps use.
     required: false
   aws-region:
     description: "AWS region. Default: AWS_REGION."
     required: false
   logs-of:
-    description: Namespaces whose pod logs, current and previous, are printed after a failure, or saved by logs and diagnose. "*", in quotes, means all. Only obvious secrets are masked, and anyone who can see the run can read them.
+    description: Namespaces whose pod logs are printed after a failure, or saved by logs and diagnose. "*", in quotes, means all. Anyone who can see the run can read them, and only obvious secrets are masked.
     required: false
     default: ""
   cloud:
-    description: "aws or local. The step fails if the job uses the other. Default: the job’s cloud."
+    description: "`aws` or `local`. The step fails if the job uses the other. Default: the job’s cloud."
     required: false
 outputs:
   directory:

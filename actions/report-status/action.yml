@@ -7,10 +7,10 @@ branding:
   color: blue
 inputs:
   state:
-    description: pending, success, failure or error; or the result of a job (success, failure, cancelled, skipped), where the last two are error, because nothing was proven; or the verdict on a cluster (pass, fail, pending).
+    description: "The status: `pending`, `success`, `failure` or `error`. Also takes a verdict (`pass`, `fail`) or a job’s result, where `cancelled` and `skipped` become `error`."
     required: true
   context:
-    description: Name of the status, the same at the start and at the end.
+    description: Name of the status. Use the same at the start and at the end.
     required: false
     default: rke2-action/ha
   description:
@@ -18,11 +18,11 @@ inputs:
     required: false
     default: ""
   target-url:
-    description: Where the status links to, such as the output report-url of our reusable workflows. Defaults to the run.
+    description: "Where the status links to, such as the output `report-url` of the reusable workflows. Default: the run."
     required: false
     default: ""
   sha:
-    description: The commit. Defaults to the head of the pull request, or else the run’s commit.
+    description: "The commit that gets the status. Default: the head of the pull request, or else the run’s commit."
     required: false
     default: ${{ github.event.pull_request.head.sha || github.sha }}
   token:

@@ -7,28 +7,28 @@ branding:
   color: blue
 inputs:
   cluster-name:
-    description: Name of the cluster, and the tag on all its resources. In a GitHub job, the root action and provision-nodes create a temporary cluster without it, and later steps use that one.
+    description: Name of the cluster. Without it, the root action and provision-nodes create a temporary cluster, which the job’s later steps use.
     required: false
   aws-region:
     description: "AWS region. Default: AWS_REGION."
     required: false
   on-busy:
-    description: "If another run is using the cluster: fail, or wait up to timeout."
+    description: Whether to `fail` or `wait` (up to `timeout`) if another run is using the cluster.
     required: false
     default: fail
   timeout:
-    description: Timeout for each wait. A phase may have several.
+    description: Time limit for each wait, such as for nodes to join. It doesn’t limit the whole run.
     required: false
     default: 20m
   as:
-    description: Name of the saved cluster, for use with from. A completed save replaces any earlier save of that name.
+    description: Name of the saved cluster, for use with `from`. A completed save replaces any earlier save of that name.
     required: true
   then:
-    description: Whether to start or delete the cluster after saving it. If the save fails, the cluster is always started again.
+    description: Whether to `start` or `delete` the cluster after saving it. If the save fails, the cluster is always started again.
     required: false
     default: start
   ttl:
-    description: "Lifetime of the saved cluster. After expiry, sweep deletes it. The original cluster keeps its own ttl. If you leave it out, and the save that it replaces had a longer ttl, that ttl applies. Default: 7d."
+    description: "How long to keep the saved cluster before a sweep deletes it. Without a value, a save that replaces a longer-lived one gets that lifetime. The original cluster’s `ttl` doesn’t change. Default: 7d."
     required: false
 outputs:
   saved:

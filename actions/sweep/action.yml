@@ -27,11 +27,11 @@ outputs:
   kept:
     description: Names of the clusters that stay, as a JSON list.
   doubtful:
-    description: "Resources that stay because nothing proves whose they are, as a JSON list: cluster, kind, id, name, why, usdPerMonth (null if unknown) and the command that deletes each. They don’t fail the step."
+    description: "Resources that were kept because their owner is uncertain, as a JSON list: cluster, kind, id, name, why, usdPerMonth (null if unknown) and the command that deletes each. They don’t fail the step."
   images:
     description: "Every baked image and saved cluster that was found, as a JSON list: id, content, decision (keep, remove), why, removed, gib (of its snapshots) and usd (their cost so far)."
   report:
-    description: "Every cluster that was found, as a JSON list: name, decision (keep, mark, remove), why, removed, expiresAt, run, repository, resources, usd (its cost so far) and found (its resources by kind). fate and stood are aliases of decision and found."
+    description: "Every cluster that was found, as a JSON list: name, decision (keep, mark, remove), why, removed, expiresAt, run, repository, resources, usd (its cost so far) and found (its resources by kind). `fate` and `stood` are aliases of `decision` and `found`."
 runs:
   using: node24
   main: ../../dist/sweep/index.js

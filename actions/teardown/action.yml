@@ -1,22 +1,22 @@
 # Generated from src/ by `npm run bundle`. Edit the zod schema of the action instead.
 name: Tear an RKE2 cluster down
-description: Deletes everything with the cluster’s tags, and checks that nothing is left. Needs no output from an earlier step.
+description: Deletes a cluster with all its resources, and checks that nothing is left.
 author: rke2-action
 branding:
   icon: trash-2
   color: blue
 inputs:
   cluster-name:
-    description: Name of the cluster, and the tag on all its resources. In a GitHub job, the root action and provision-nodes create a temporary cluster without it, and later steps use that one.
+    description: Name of the cluster. Without it, the root action and provision-nodes create a temporary cluster, which the job’s later steps use.
     required: false
   aws-region:
     description: "AWS region. Default: AWS_REGION."
     required: false
   protect:
-    description: Set to false to delete a protected cluster.
+    description: Set to `false` to delete a protected cluster.
     required: false
   on-busy:
-    description: "If another run is using the cluster: fail, or wait up to timeout."
+    description: Whether to `fail` or `wait` (up to `timeout`) if another run is using the cluster.
     required: false
     default: fail
   timeout:
@@ -28,11 +28,11 @@ inputs:
     required: false
     default: "false"
   keep-existing:
-    description: "Keep a cluster that worked before this run, as teardown: on-failure does. For cleanup jobs."
+    description: Don’t delete a cluster that worked before this run. For cleanup jobs.
     required: false
     default: "false"
   only-own:
-    description: Keep a cluster that another run created, unless this run has taken it over. For cleanup jobs, which run even if the main job created nothing.
+    description: Don’t delete a cluster that another run created, unless this run has taken it over. For cleanup jobs, which run even if the main job created nothing.
     required: false
     default: "false"
   job-status:
@@ -41,11 +41,11 @@ inputs:
     default: ${{ job.status }}
 outputs:
   residue:
-    description: Remaining resources, as JSON by kind. The step fails if any remain, unless the cluster was kept on purpose (hold-on-failure, only-own, keep-existing), which a notice explains.
+    description: The resources that are left, as JSON by kind. The step fails if there are any, unless `hold-on-failure`, `only-own` or `keep-existing` kept the cluster.
   removed:
     description: What was deleted (or would be, in a dry run), as JSON by kind.
   doubtful:
-    description: "Resources that stay because nothing proves whose they are, as a JSON list: cluster, kind, id, name, why, usdPerMonth (null if unknown) and the command that deletes each. They don’t fail the step."
+    description: "Resources that were kept because their owner is uncertain, as a JSON list: cluster, kind, id, name, why, usdPerMonth (null if unknown) and the command that deletes each. They don’t fail the step."
   failure:
     description: "If the step fails: the action’s name and the cause in one line, for a commit status."
 runs:

@@ -11,7 +11,7 @@ import { getOctokit } from '../../src/platform/github/octokit.ts'
 import type { ActionDefinition } from '../../src/runtime/define-action.ts'
 import { reportSchema } from '../../src/verify/report/report.ts'
 import { actionIndex } from './action-index.ts'
-import { actionYml, inputRows } from './action-yml.ts'
+import { actionYml } from './action-yml.ts'
 import { iamPolicies, permissionTable } from './iam-policies.ts'
 import { awsRefusals, nodeMessages } from './known-messages.ts'
 import { checkTable, commandTable, exitCodeTable, groupedInputs, reportFields } from './program-tables.ts'
@@ -43,7 +43,7 @@ function writeMetadata(action: ActionDefinition, entry: string, folder = folderO
   if (action.id === '.') return
   const readme = join(folder, 'README.md')
   if (!existsSync(readme)) write(readme, firstReadme(action))
-  writePart(readme, 'inputs and outputs', readmeTables(action, inputRows(cluster.inputs)))
+  writePart(readme, 'inputs and outputs', readmeTables(action))
 }
 
 /** The rest of the page is written by hand. */

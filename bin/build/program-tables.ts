@@ -4,6 +4,7 @@ import { exitCodes } from '../../src/entry/cli/exit-codes.ts'
 import { inputGroups } from '../../src/entry/input-groups.ts'
 import { describeLocalInput } from '../../src/features/local/decisions/local-settings.ts'
 import { cluster } from '../../src/operations/up/definition.ts'
+import { distinct } from '../../src/runtime/distinct.ts'
 import { table } from '../../src/runtime/markdown-table.ts'
 import { loadChecks } from '../../src/verify/checks/all-checks.ts'
 import { loadDrills } from '../../src/verify/drills/all-drills.ts'
@@ -14,19 +15,15 @@ import { code, inputTable } from './readme-tables.ts'
 /** The commands of `rke2-action`, with examples. */
 export const commandTable = (): string =>
   table(
-    ['command', 'what it does', 'example'],
-    commands.map(({ name, summary, examples }) => [
-      code(name),
-      summary,
-      code(`rke2-action ${examples.at(-1)}`),
-    ]),
+    ['example', 'what the command does'],
+    commands.map(({ summary, examples }) => [code(`rke2-action ${examples.at(-1)}`), summary]),
   )
 
 const MEANINGS: Readonly<Record<keyof typeof exitCodes, string>> = {
   done: 'Success.',
-  failed: 'Failure. The last lines say why, and what to do.',
+  failed: 'Failure. The last lines say why.',
   usage: 'Unknown command or option, or invalid value. Nothing was changed.',
-  notHighlyAvailable: 'The cluster is up, but not highly available.',
+  notHighlyAvailable: 'The cluster failed its verification.',
   cancelled: 'Interrupted by Ctrl-C or SIGTERM.',
 }
 
@@ -67,7 +64,7 @@ const typeOf = (schema: Schema): string =>
     ?.map((value) => code(String(value)))
     .join(', ') ?? String(schema.type)
 
-/** A table for each group of inputs of the root action. Inputs without a group come last. */
+/** A table for each group of inputs of the root action. Inputs without a group follow, and then what `cloud: local` changes. */
 export function groupedInputs(): string {
   const rows = inputRows(cluster.inputs)
   const grouped = Object.values(inputGroups).flat()
@@ -75,14 +72,21 @@ export function groupedInputs(): string {
     ...inputGroups,
     Other: rows.map(({ name }) => name).filter((name) => !grouped.includes(name)),
   }
-  return Object.entries(groups)
+  const tables = Object.entries(groups)
     .map(
       ([title, names]) => [title, names.flatMap((name) => rows.filter((row) => row.name === name))] as const,
     )
     .filter(([, members]) => members.length)
-    .map(
-      ([title, members]) =>
-        `### ${title}\n\n${inputTable(members, members.some(({ name }) => describeLocalInput(name)) ? describeLocalInput : undefined)}`,
-    )
-    .join('\n\n')
+    .map(([title, members]) => `### ${title}\n\n${inputTable(members)}`)
+  return [...tables, `### Differences on the runner\n\n${localDifferences(grouped)}`].join('\n\n')
+}
+
+/** How `cloud: local` treats these inputs. Those that it treats alike share a row. */
+function localDifferences(names: readonly string[]): string {
+  const differences = distinct(names.map(describeLocalInput)).filter(Boolean)
+  const namesWith = (difference: string) => names.filter((name) => describeLocalInput(name) === difference)
+  return table(
+    ['input', 'with `cloud: local`'],
+    differences.map((difference) => [namesWith(difference).map(code).join(', '), difference]),
+  )
 }

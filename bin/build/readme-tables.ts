@@ -1,3 +1,8 @@
+import { isDeepStrictEqual } from 'node:util'
+import { inputGroups } from '../../src/entry/input-groups.ts'
+import { cluster } from '../../src/operations/up/definition.ts'
+import { verifyHa } from '../../src/operations/verify/definition.ts'
+import { compact } from '../../src/runtime/compact.ts'
 import type { ActionDefinition } from '../../src/runtime/define-action.ts'
 import { table } from '../../src/runtime/markdown-table.ts'
 import { type InputRow, inputRows } from './action-yml.ts'
@@ -11,24 +16,19 @@ export const prose = (text: string) =>
     .map((part, at) => (at % 2 ? part : part.replaceAll('<', '&lt;')))
     .join('`')
 
-/** @param onLocalCloud gives the cell of a column for `cloud: local` */
-export const inputTable = (rows: readonly InputRow[], onLocalCloud?: (input: string) => string): string =>
+export const inputTable = (rows: readonly InputRow[]): string =>
   table(
-    ['input', 'meaning', 'default', ...(onLocalCloud ? ['`cloud: local`'] : [])],
+    ['input', 'meaning', 'default'],
     rows.map((row) => {
-      const words = row.description.split(/[^\w-]+/)
+      // A default that depends on other inputs is the end of the description, and is more exact than the schema's.
+      const [meaning = '', described] = row.description.split(' Default: ')
+      const words = meaning.split(/[^\w-]+/)
       const areNamed = row.choices.every((choice) => words.includes(choice))
       const choices = areNamed ? '' : ` One of ${row.choices.map(code).join(', ')}.`
-      return [
-        code(row.name),
-        prose(row.description + choices),
-        row.required ? '**required**' : defaultOf(row),
-        ...(onLocalCloud ? [onLocalCloud(row.name)] : []),
-      ]
+      const fallback = described ? prose(described.replace(/\.$/, '')) : row.default && code(row.default)
+      return [code(row.name), prose(meaning + choices), row.required ? '**required**' : (fallback ?? '')]
     }),
   )
-
-const defaultOf = ({ default: fallback }: InputRow) => (fallback ? code(fallback) : '')
 
 export const outputTable = (outputs: ActionDefinition['outputs']): string =>
   table(
@@ -36,28 +36,66 @@ export const outputTable = (outputs: ActionDefinition['outputs']): string =>
     Object.entries(outputs).map(([name, description]) => [code(name), prose(String(description))]),
   )
 
-/** With more inputs than this, an action's README links to docs/inputs.md for those that it shares with the root action. */
-const MANY = 20
+const INPUTS_PAGE = '../../docs/inputs.md'
 
-/** Markdown tables of an action's inputs and outputs. `shared` are the inputs of the root action. */
-export function readmeTables(action: ActionDefinition, shared: readonly InputRow[] = []): string {
-  const rows = inputRows(action.inputs)
-  const isShared = (row: InputRow) => shared.some((one) => JSON.stringify(one) === JSON.stringify(row))
-  const linked = rows.length > MANY ? rows.filter((row) => isShared(row) && !row.required) : []
-  const own = rows.filter((row) => !linked.includes(row))
-  const names = linked.map(({ name }) => code(name)).join(', ')
-  const link = `${own.length ? 'Also these, which' : 'These'} mean the same as [in the root action](../../docs/inputs.md): ${names}.`
-  const inputs = [...(own.length ? [inputTable(own)] : []), ...(linked.length ? [link] : [])]
-  return [
-    '### Inputs',
-    '',
-    inputs.join('\n\n') || 'None.',
-    '',
-    '### Outputs',
-    '',
-    Object.keys(action.outputs).length ? outputTable(action.outputs) : 'None.',
-  ].join('\n')
+const listOf = (names: readonly string[]) => names.map(code).join(', ')
+
+/** A group of docs/inputs.md is linked as a whole if an action lacks at most one in this many of its inputs. */
+const MOSTLY = 4
+
+/** Names the inputs that docs/inputs.md describes. */
+function linkedInputs(names: readonly string[]): string {
+  const groups = Object.entries(inputGroups)
+    .map(([title, members]) => ({ title, members, missing: members.filter((one) => !names.includes(one)) }))
+    .filter(({ members, missing }) => members.length > MOSTLY && missing.length * MOSTLY <= members.length)
+  const singles = names.filter((name) => !groups.some(({ members }) => members.includes(name)))
+  const items = groups.map(({ title, missing }) => {
+    const link = `[${title}](${INPUTS_PAGE}#${title.toLowerCase().replaceAll(' ', '-')})`
+    return `- all under ${link}${missing.length ? `, except ${listOf(missing)}` : ''}`
+  })
+  const lead = `Shared with [the root action](${INPUTS_PAGE}#inputs):`
+  if (!groups.length) return `${lead} ${listOf(singles)}.`
+  return [lead, '', ...(singles.length ? [`- ${listOf(singles)}`] : []), ...items].join('\n')
 }
+
+function inputsPart(action: ActionDefinition): string[] {
+  const ofRoot = inputRows(cluster.inputs)
+  const rows = inputRows(action.inputs)
+  const linked = rows.filter((row) => ofRoot.some((one) => isDeepStrictEqual(one, row)))
+  const own = rows.filter((row) => !linked.includes(row))
+  return compact([
+    own.length && inputTable(own),
+    linked.length && linkedInputs(linked.map(({ name }) => name)),
+  ])
+}
+
+/** The actions whose outputs are described for all others. The first that has an output counts. */
+const OUTPUT_PAGES: readonly { action: ActionDefinition; link: string }[] = [
+  { action: cluster, link: `[the root action](${INPUTS_PAGE}#outputs)` },
+  { action: verifyHa, link: '[verify-ha](../verify-ha/README.md#outputs)' },
+]
+
+function outputsPart({ id, outputs }: ActionDefinition): string[] {
+  const pages = OUTPUT_PAGES.filter(({ action }) => action.id !== id)
+  const pageOf = (name: string) => pages.find(({ action }) => action.outputs[name] === outputs[name])
+  const own = Object.entries(outputs).filter(([name]) => !pageOf(name))
+  return compact([
+    own.length && outputTable(Object.fromEntries(own)),
+    ...pages.map((page) => {
+      const names = Object.keys(outputs).filter((name) => pageOf(name) === page)
+      return names.length && `Shared with ${page.link}: ${listOf(names)}.`
+    }),
+  ])
+}
+
+/** An action's inputs and outputs in Markdown. Those that another page describes are only named, with a link. */
+export const readmeTables = (action: ActionDefinition): string =>
+  [
+    '### Inputs',
+    inputsPart(action).join('\n\n') || 'None.',
+    '### Outputs',
+    outputsPart(action).join('\n\n') || 'None.',
+  ].join('\n\n')
 
 const startOf = (what: string) => `<!-- generated: ${what} -->`
 const END = '<!-- /generated -->'

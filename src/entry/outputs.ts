@@ -1,9 +1,10 @@
 /** Outputs of every action that brings a cluster up. */
 export const clusterOutputs = {
   cluster:
-    'JSON without secrets: name, region, endpoint (the API), host (the load balancer), servers and agents (names and private addresses). With expose, exposed has each port’s host:port. With cloud: local, endpoint, host and exposed are on this runner’s loopback.',
+    'JSON with `name`, `region`, `endpoint` (the API), `host` (the load balancer), `servers` and `agents` (names and private addresses), and `exposed` (host:port for each port in `expose`). It has no secrets.',
   'rke2-version': 'The exact RKE2 version, such as v1.35.4+rke2r1.',
-  'expires-at': 'The cluster’s expiry in UTC, such as 2026-11-21T19:00:00Z. Year 9999 if protected.',
+  'expires-at':
+    'When the cluster expires, such as 2026-11-21T19:00:00Z. The year is 9999 if it is protected.',
 } as const
 
 export const nameOutput = {
@@ -17,22 +18,22 @@ export const failureOutput = {
 
 export const costOutput = {
   'cost-estimate-usd':
-    'List price of machines, volumes, load balancer, public addresses and VPC endpoints until expires-at (for a month if protected). Empty if prices can’t be read.',
+    'The cluster’s list price until `expires-at`, or for a month if it is protected. Traffic is not included. Empty if prices can’t be read.',
 } as const
 
 /** Outputs of every action that verifies. */
 export const reportOutputs = {
-  verdict: 'pass or fail.',
+  verdict: '`pass` or `fail`.',
   'skipped-gates':
-    'Those of quorum, conformance and connectivity that were not tested, or only in part, separated by commas. Empty if all three ran.',
+    'Which of quorum, conformance and connectivity were not fully tested, separated by commas.',
   caveats:
-    'What limits a pass, as in the headline: gates and checks that were left out, and warnings that reduce availability. Empty if nothing does.',
-  'report-path': 'Path of the JSON report, with findings, evidence, topology and drill measurements.',
+    'What limits a `pass`: checks that were left out, and warnings about availability. Empty if there are none.',
+  'report-path': 'Path of the JSON report.',
   'html-path': 'Path of the HTML report.',
-  'requests-path': 'Directory with a CSV request log for each drill, upgrade or scale. Otherwise empty.',
+  'requests-path': 'Directory with a CSV request log for each drill, upgrade or scale. Empty if none ran.',
 } as const
 
 export const doubtfulOutput = {
   doubtful:
-    'Resources that stay because nothing proves whose they are, as a JSON list: cluster, kind, id, name, why, usdPerMonth (null if unknown) and the command that deletes each. They don’t fail the step.',
+    'Resources that were kept because their owner is uncertain, as a JSON list: cluster, kind, id, name, why, usdPerMonth (null if unknown) and the command that deletes each. They don’t fail the step.',
 }

@@ -22,7 +22,7 @@ export const changeLimitInputs = {
   'longest-server-outage': duration
     .optional()
     .describe(
-      `How long one server’s API or etcd may be down. Default: ${RESTART_SECONDS}s; with a single server, longest-write-gap applies instead.`,
+      `How long one server’s API or etcd may be down. Default: ${RESTART_SECONDS}s, or \`longest-write-gap\` if that is longer; no limit with a single server.`,
     ),
 }
 

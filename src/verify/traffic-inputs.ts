@@ -46,15 +46,15 @@ export const trafficInputs = {
     .optional()
     .meta({ valueName: 'URL' })
     .describe(
-      'Application URL that two nodes request up to ten times a second during a drill, upgrade or scale, such as http://SERVICE.NAMESPACE/health.',
+      'URL of your application, such as http://SERVICE.NAMESPACE/health. Two nodes request it up to ten times a second during a drill, upgrade or scale.',
     ),
   'longest-probe-gap': milliseconds
     .optional()
-    .describe(`How long probe may go unanswered. Default: ${PROBE_GAP_SECONDS}s.`),
-  'max-probe-latency': milliseconds.optional().describe('Limit for the p99 latency of probe, such as 500ms.'),
+    .describe(`How long \`probe\` may go unanswered. Default: ${PROBE_GAP_SECONDS}s.`),
+  'max-probe-latency': milliseconds.optional().describe('Limit for the p99 latency of `probe`.'),
   'max-failed-probes': count(0, 1_000_000, 'requests')
     .optional()
-    .describe('Limit for failed probe requests in each drill, upgrade or scale.'),
+    .describe('How many `probe` requests may fail in each drill, upgrade or scale.'),
 }
 
 export type TrafficInputs = z.output<z.ZodObject<typeof trafficInputs>>

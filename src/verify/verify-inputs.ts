@@ -25,7 +25,7 @@ export const verifyInputs = {
   checks: list((item) => (item === 'all' ? undefined : oneOf(CHECK_NAMES, 'check')(item)))
     .prefault('all')
     .meta({ shortHelp: 12 })
-    .describe(`Checks to run: all, or any of ${CHECK_NAMES.join(', ')}. !name excludes a check.`),
+    .describe(`Checks to run: \`all\`, or any of ${CHECK_NAMES.join(', ')}. \`!name\` excludes a check.`),
   profile: z
     .enum(PROFILES, {
       error: ({ input }) =>
@@ -33,17 +33,17 @@ export const verifyInputs = {
     })
     .prefault('standard')
     .describe(
-      'What checks: all includes. standard: everything except cis and connectivity-test. local: also omits conformance, which pulls images. quick: starts no pods, so it also omits pods, policies and most of connectivity. full: standard, every drill that the number of servers allows except lose-quorum, and cis if rke2-config has profile: cis. Named checks and drills always run.',
+      'Which checks `all` stands for. `standard`: all except cis and connectivity-test. `local`: also omits conformance. `quick`: omits every test that starts pods. `full`: adds to `standard` every possible drill except lose-quorum, and cis on a hardened cluster. Named checks always run.',
     ),
   conformance: choice(...CONFORMANCE_MODES)
     .optional()
     .describe(
-      'Which conformance tests to run, in any profile. smoke: five (minutes). quick: all parallel tests (half an hour). certified: all, serially, as the CNCF requires (hours; evicts pods). Default: smoke, if the profile includes it.',
+      'Which conformance tests to run. `smoke`: five tests (minutes). `quick`: all parallel tests (half an hour). `certified`: all, as the CNCF requires (hours; evicts pods). Default: `smoke`, if `profile` includes conformance.',
     ),
   'connectivity-test': choice(...CONNECTIVITY_TEST_MODES)
     .optional()
     .describe(
-      'Also run Cilium’s connectivity test. smoke: pods, services and nodes, without policies (minutes). offline: all tests without internet access (half an hour). full: all tests.',
+      'Also run Cilium’s connectivity test. `smoke`: pods, services and nodes (minutes). `offline`: all tests that need no internet (half an hour). `full`: all tests.',
     ),
   'cis-image': z
     .string()
@@ -55,23 +55,23 @@ export const verifyInputs = {
   'skip-checks': skippedChecks(oneOf(CHECK_NAMES, 'check'))
     .prefault('')
     .describe(
-      'Checks to skip through a date, one per line, with a reason for the report. Example: zones until 2027-03-01: only two zones here.',
+      'Checks to skip until a date, one per line, such as `zones until 2027-03-01: only two zones here`.',
     ),
   'known-failures': knownFailures
     .prefault('')
     .describe(
-      'Failures to report as warnings, as YAML or a file path, each with check, pattern, reason and until. For connectivity, ports, conformance, cis and connectivity-test.',
+      'Failures to report as warnings, as YAML or a file path. Each has `check`, `pattern`, `reason` and `until`. Works for connectivity, ports, conformance, cis and connectivity-test.',
     ),
   drills: list(oneOf(DRILL_NAMES, 'drill'))
     .prefault('none')
     .meta({ shortHelp: 13 })
     .describe(
-      `Failures to cause, measure and repair once all checks pass: none, or any of ${DRILL_NAMES.join(', ')}.`,
+      `Failures to cause and measure once all checks pass: \`none\`, or any of ${DRILL_NAMES.join(', ')}.`,
     ),
   'settle-time': durationOrNone
     .prefault('60s')
     .describe(
-      'How long to retry a failed check; 0s means no retry. Load balancer targets that are still registering get 5 minutes.',
+      'How long to retry a failed check. Load balancer targets that are still registering get 5 minutes.',
     ),
   ...trafficInputs,
   'report-path': z
@@ -81,11 +81,11 @@ export const verifyInputs = {
   'html-path': z
     .string()
     .optional()
-    .describe('Path of the HTML report. Default: ha-report.html next to report-path.'),
+    .describe('Path of the HTML report. Default: ha-report.html next to `report-path`.'),
   'compare-with': reportFile
     .optional()
     .meta({ valueName: 'FILE' })
-    .describe('An earlier ha-report.json to compare the report with.'),
+    .describe('An earlier ha-report.json to compare with.'),
   'junit-path': z.string().optional().describe('Path of an additional JUnit XML report.'),
 }
 
@@ -94,7 +94,7 @@ export const waitForInput = {
   'wait-for': choice('verified', 'nodes')
     .prefault('verified')
     .describe(
-      'When the step ends. verified: after the checks. nodes: once all nodes are ready; the checks continue in the background, and can fail the job at its end. nodes excludes drills.',
+      'When the step ends. `verified`: after the checks. `nodes`: once all nodes are ready, while the checks continue and can still fail the job. `nodes` can’t be combined with drills.',
     ),
 }
 

@@ -22,7 +22,7 @@ export const accessSettings = {
   'api-access': {
     schema: choice('session', 'balancer', 'none').prefault('session'),
     description:
-      'How kubectl reaches the API. session: through Systems Manager, so the API stays private. balancer: through the load balancer. none: no kubeconfig is written.',
+      'How kubectl reaches the API. `session`: through a Systems Manager tunnel. `balancer`: through the load balancer. `none`: no kubeconfig is written.',
     onChange: 'not-kept',
     actions: ['upgrade'],
     inCopy: 'free',
@@ -31,7 +31,7 @@ export const accessSettings = {
   balancer: {
     schema: choice('nlb', 'nginx', 'none').optional(),
     description:
-      'Load balancer for the API. nlb: a network load balancer. nginx: two of your own machines, sharing balancer-address. none: the kubeconfig points to one server. Default: nlb on EC2, nginx with topology: datacenter, otherwise none.',
+      'Load balancer for the API. `nlb`: AWS’s network load balancer. `nginx`: two of your own machines. `none`: clients use one server. Default: `nlb` on EC2, `nginx` with `topology: datacenter`, otherwise `none`.',
     onChange: NEW_CLUSTER,
     actions: ['provision-nodes', 'local'],
     inCopy: 'free',
@@ -43,7 +43,7 @@ export const accessSettings = {
         : undefined,
     ).prefault(''),
     description:
-      'The API’s address with balancer: nginx. Use a free IPv4 address in the two machines’ network.',
+      'The API’s address with `balancer: nginx`: a free IPv4 address in the two machines’ network.',
     only: { balancer: 'nginx' },
     onChange: 'applied',
     actions: ['provision-nodes'],
@@ -55,14 +55,14 @@ export const accessSettings = {
           'must be at least 10m, because kubectl logs -f, kubectl exec and controller watches can be idle for minutes',
       })
       .prefault('1h'),
-    description: 'Idle timeout of balancer: nginx, at least 10m.',
+    description: 'Idle timeout of `balancer: nginx`, at least 10m.',
     only: { balancer: 'nginx' },
     onChange: 'applied',
     actions: ['provision-nodes'],
   },
   'load-balancer': {
     schema: choice('internal', 'internet-facing').prefault('internal'),
-    description: 'internal gives the load balancer private addresses, internet-facing public ones.',
+    description: 'Whether the load balancer is `internal` or `internet-facing`.',
     only: { machines: 'ec2' },
     onChange: NEW_CLUSTER,
     actions: ['provision-nodes'],
@@ -71,7 +71,7 @@ export const accessSettings = {
   'allowed-cidrs': {
     schema: clientRanges.prefault(''),
     description:
-      'Ranges outside the VPC that may reach the load balancer on 6443 and 9345 (with balancer: none, the servers on 6443). "runner" means this machine’s public address.',
+      'CIDR ranges outside the VPC that may reach the load balancer on ports 6443 and 9345, or without one, the servers on 6443. `runner` means this machine’s public address.',
     only: { machines: 'ec2' },
     onChange: RANGES_ARE_ADDED,
     actions: ['provision-nodes'],
@@ -80,7 +80,7 @@ export const accessSettings = {
   expose: {
     schema: exposedPorts.prefault(''),
     description:
-      'TCP ports of applications that the load balancer forwards to the agents. 80 and 443 go to the ingress controller, others to a hostPort, or from 30000 to 32767 also to a NodePort. With cloud: local they answer on localhost, and 8080:80 chooses the port there.',
+      'TCP ports that the load balancer forwards to your applications. 80 and 443 go to the ingress controller, others to a hostPort or NodePort.',
     onChange: {
       when: removesItems,
       advice:
@@ -92,7 +92,7 @@ export const accessSettings = {
   },
   'expose-cidrs': {
     schema: clientRanges.prefault(''),
-    description: 'Ranges outside the VPC that may reach the exposed ports. Default: allowed-cidrs.',
+    description: 'CIDR ranges outside the VPC that may reach the exposed ports. Default: `allowed-cidrs`.',
     onChange: {
       ...RANGES_ARE_ADDED,
       // Exposed ports without ranges of their own are open to `allowed-cidrs`.
@@ -104,15 +104,14 @@ export const accessSettings = {
   },
   'address-url': {
     schema: httpUrl.prefault('https://checkip.amazonaws.com'),
-    description: 'URL that returns this machine’s public IPv4 address, for "runner".',
+    description: 'URL that returns this machine’s public IPv4 address, for `runner` in `allowed-cidrs`.',
     only: { machines: 'ec2' },
     onChange: 'applied',
     actions: ['provision-nodes'],
   },
   'tls-san': {
     schema: list(serverNameFault).prefault(''),
-    description:
-      'Extra names and addresses for the API certificate, besides the load balancer’s. At most 30 kB.',
+    description: 'Extra names and addresses for the API’s certificate.',
     onChange: RESTART,
     actions: [...SERVER_PHASES, 'upgrade', 'local'],
     valueName: 'HOSTS',

@@ -9,7 +9,7 @@ export const accountSettings = {
     schema: pairList(tagFault)
       .refine((tags) => tags.length <= MAX_TAGS, { error: `at most ${MAX_TAGS} tags are allowed` })
       .prefault(''),
-    description: 'Tags for all resources, as key=value.',
+    description: 'Up to 35 tags for all resources, as key=value.',
     onChange: {
       when: (next, old) => removesItems(next, old) || removesItems(old, next),
       advice:
@@ -20,8 +20,7 @@ export const accountSettings = {
   },
   'instance-profile': {
     schema: text(/^[\w+=,.@-]{1,128}$/, 'must be the name of an instance profile').optional(),
-    description:
-      'Existing instance profile for all nodes. Default: a new one for servers, and a more limited one for agents.',
+    description: 'Existing instance profile for all nodes. Default: new ones for servers and for agents.',
     only: { machines: 'ec2' },
     onChange: NEW_MACHINES,
     actions: ['provision-nodes', 'bake-image'],
@@ -66,7 +65,7 @@ export const accountSettings = {
   'metadata-hop-limit': {
     schema: count(1, 64, 'hops').prefault('1'),
     description:
-      'IMDS hop limit. At 1, only host-network pods can get a node’s AWS credentials. Above 1, any pod can, and a server’s credentials give admin access to the cluster.',
+      'Hop limit of the instance metadata service. At 1, only host-network pods can get a node’s AWS credentials. Above 1, any pod can, and a server’s credentials give admin access to the cluster.',
     only: { machines: 'ec2' },
     onChange: {
       advice:

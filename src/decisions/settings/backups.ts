@@ -11,7 +11,7 @@ export const backupSettings = {
   'backup-to': {
     schema: checked(s3UrlFault).optional(),
     description:
-      'Where to store backups: s3://BUCKET/FOLDER, with a subfolder per cluster. Default: a server’s disk.',
+      'Where to store backups: s3://BUCKET/FOLDER. Each cluster gets a subfolder. Default: a server’s disk.',
     onChange: 'applied',
     actions: ['backup'],
     valueName: 'S3-URL',
@@ -21,7 +21,8 @@ export const backupSettings = {
     schema: durationOrNone
       .refine((seconds) => seconds === 0 || seconds >= 60, 'must be at least 1m, or 0s')
       .optional(),
-    description: 'Backup interval, such as 6h, or 1d for midnight UTC. 0s turns it off. Requires backup-to.',
+    description:
+      'Backup interval, such as 6h, or 1d for midnight UTC. 0s turns it off. Requires `backup-to`.',
     onChange: 'applied',
     actions: ['backup'],
     steps: ['install-cilium'],
@@ -50,14 +51,14 @@ export const backupSettings = {
   },
   'restore-max-age': {
     schema: duration.optional(),
-    description: 'Refuse older snapshots, so that a nightly test notices when backups stop.',
+    description: 'Refuse to restore an older snapshot, so that a nightly test notices when backups stop.',
     onChange: 'not-kept',
     actions: [],
   },
   isolate: {
     schema: flag.optional(),
     description:
-      'Restore without agents, into a VPC with no outbound access. With false, workloads start with the original cluster’s credentials. Default: true.',
+      'Restore without agents, into a VPC with no outbound access. With `false`, workloads start with the original cluster’s credentials. Default: `true`.',
     onChange: NEW_CLUSTER,
     actions: [],
   },

@@ -7,7 +7,7 @@ export const lifetimeSettings = {
   teardown: {
     schema: choice('never', 'on-failure', 'always').prefault('never'),
     description:
-      'When to delete the cluster at the end of the job: never, always or on-failure. on-failure applies if this job fails, times out or is cancelled (continue-on-error steps don’t count), and keeps a cluster that worked before. See also hold-on-failure. Default: always without cluster-name, otherwise never.',
+      'When to delete the cluster at the end of the job: `always`, `never` or `on-failure`. A timeout or cancellation counts as a failure, a continue-on-error step doesn’t. `on-failure` never deletes a cluster that worked before. Default: `always` without `cluster-name`, otherwise `never`.',
     onChange: 'not-kept',
     actions: [],
     shortHelp: 8,
@@ -16,7 +16,7 @@ export const lifetimeSettings = {
   ttl: {
     schema: duration.prefault('4h'),
     description:
-      'Lifetime of the cluster, counted from the last run that sets it. At expiry the machines shut down, and sweep deletes the cluster.',
+      'Lifetime of the cluster, counted from the last run that sets it. Then EC2 machines terminate and lose their disks, and a sweep deletes the rest. On your own machines, the sweep erases RKE2 and its data.',
     onChange: 'applied',
     actions: ['invite-machines', 'provision-nodes'],
     shortHelp: 7,
@@ -26,7 +26,7 @@ export const lifetimeSettings = {
   protect: {
     schema: flag.optional(),
     description:
-      'Keep the cluster and its disks from expiring or being deleted, also by a shutdown or in the EC2 console, until a run sets false. Requires cluster-name. Default: unchanged, or false for a new cluster.',
+      'Protect the cluster and its disks from expiry and deletion, until a run sets `false`. Requires `cluster-name`. Default: unchanged, or `false` for a new cluster.',
     onChange: 'not-kept',
     actions: ['provision-nodes', 'teardown'],
     inCopy: 'free',
@@ -34,7 +34,7 @@ export const lifetimeSettings = {
   'hold-on-failure': {
     schema: duration.optional(),
     description:
-      'If the step fails, keep the cluster at least this long for debugging, and print how to open a shell. With teardown, later steps count too. A cancelled job keeps nothing.',
+      'If the step fails, keep the cluster at least this long for debugging. With `teardown`, this also applies if a later step fails. It doesn’t apply to a cancelled job.',
     onChange: 'not-kept',
     actions: [...PHASES],
     inCopy: 'free',
@@ -49,7 +49,7 @@ export const lifetimeSettings = {
       .refine((names) => names.length <= 20, 'must have at most 20 namespaces')
       .prefault(''),
     description:
-      'Namespaces whose pod logs, current and previous, are printed after a failure, or saved by logs and diagnose. "*", in quotes, means all. Only obvious secrets are masked, and anyone who can see the run can read them.',
+      'Namespaces whose pod logs are printed after a failure, or saved by logs and diagnose. "*", in quotes, means all. Anyone who can see the run can read them, and only obvious secrets are masked.',
     onChange: 'not-kept',
     actions: ['provision-nodes', 'node-logs'],
     valueName: 'NAMESPACES',
@@ -57,14 +57,14 @@ export const lifetimeSettings = {
   },
   'on-busy': {
     schema: choice('fail', 'wait').prefault('fail'),
-    description: 'If another run is using the cluster: fail, or wait up to timeout.',
+    description: 'Whether to `fail` or `wait` (up to `timeout`) if another run is using the cluster.',
     onChange: 'not-kept',
     actions: ['on-cluster', 'bake-image'],
     inCopy: 'free',
   },
   timeout: {
     schema: duration.prefault('20m'),
-    description: 'Timeout for each wait. A phase may have several.',
+    description: 'Time limit for each wait, such as for nodes to join. It doesn’t limit the whole run.',
     onChange: 'not-kept',
     actions: ['on-cluster', 'bake-image', 'sweep'],
     inCopy: 'free',
@@ -77,5 +77,5 @@ export const jobStatusInput = {
     .string()
     // biome-ignore lint/suspicious/noTemplateCurlyInString: an expression of GitHub's
     .prefault('${{ job.status }}')
-    .describe('Don’t set this. GitHub fills it in for teardown: on-failure.'),
+    .describe('Don’t set this. GitHub fills it in for `teardown: on-failure`.'),
 }

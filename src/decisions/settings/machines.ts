@@ -20,7 +20,7 @@ export const machineSettings = {
   'cluster-name': {
     schema: clusterName,
     description:
-      'Name of the cluster, and the tag on all its resources. In a GitHub job, the root action and provision-nodes create a temporary cluster without it, and later steps use that one.',
+      'Name of the cluster. Without it, the root action and provision-nodes create a temporary cluster, which the job’s later steps use.',
     onChange: 'not-kept',
     actions: ['on-cluster', 'kubeconfig', 'node-logs'],
     inCopy: 'free',
@@ -36,7 +36,7 @@ export const machineSettings = {
   config: {
     schema: z.string().optional(),
     description:
-      'Settings as YAML or a file path, with input names as keys. An input that you set overrides the file.',
+      'Settings as YAML or a file path, with input names as keys. Inputs that you set override it.',
     onChange: 'not-kept',
     actions: [...PHASES, 'verify-ha', 'local'],
     shortHelp: 6,
@@ -44,7 +44,7 @@ export const machineSettings = {
   from: {
     schema: clusterName.optional(),
     description:
-      'Saved cluster to copy into a new VPC, with its settings, applications and data. All copies share the same keys.',
+      'Name of a saved cluster to copy into a new VPC, with its settings, applications and data. All copies share its keys.',
     only: { machines: 'ec2' },
     onChange: NEW_CLUSTER,
     actions: [],
@@ -53,21 +53,21 @@ export const machineSettings = {
   topology: {
     schema: choice('cloud', 'datacenter', 'edge').prefault('cloud'),
     description:
-      'Preset for machines, balancer, mesh and network. cloud: EC2 behind a network load balancer. datacenter: your own machines behind nginx and keepalived. edge: your own machines at several sites, connected by Tailscale.',
+      'Preset for `machines`, `balancer`, `mesh` and `network`. `cloud`: EC2 behind a network load balancer. `datacenter`: your own machines behind nginx. `edge`: your own machines, connected by Tailscale.',
     onChange: 'applied',
     actions: ['invite-machines', 'provision-nodes', ...SERVER_PHASES],
   },
   machines: {
     schema: choice('ec2', 'own').optional(),
     description:
-      'ec2 launches instances. own uses your machines, which join with invite-machines. Default: ec2 with topology: cloud, otherwise own.',
+      '`ec2` launches instances. `own` uses machines that you register with invite-machines. Default: `ec2` with `topology: cloud`, otherwise `own`.',
     onChange: 'applied',
     actions: ['invite-machines', 'provision-nodes'],
   },
   'small-machines': {
     schema: choice('refuse', 'warn').prefault('refuse'),
     description:
-      'Whether to refuse or warn if your own machine is too small. Servers need 4 cores, 8 GB of memory and 50 GB of disk; agents 2, 4 and 20.',
+      'Whether to `refuse` or `warn` if your own machine is too small. Servers need 4 cores, 8 GB of memory and 50 GB of disk; agents need 2, 4 and 20.',
     only: { machines: 'own' },
     onChange: 'applied',
     actions: ['provision-nodes'],
@@ -84,7 +84,7 @@ export const machineSettings = {
   mesh: {
     schema: choice('none', 'tailscale').optional(),
     description:
-      'How your own machines connect. none: directly. tailscale: only through your tailnet. Default: tailscale with topology: edge, otherwise none.',
+      'How your own machines connect: directly (`none`) or through `tailscale`. Default: `none`, or `tailscale` with `topology: edge`.',
     onChange: NEW_CLUSTER,
     actions: ['invite-machines', 'provision-nodes'],
   },
@@ -94,7 +94,7 @@ export const machineSettings = {
       'must be the name of a parameter in Parameter Store, such as /edge/tailscale-key, not the key itself',
     ).optional(),
     description:
-      'Name of the SSM parameter with a reusable, tagged Tailscale auth key (see docs/own-machines.md). Only the machines read it. Not needed for machines already in your tailnet.',
+      'Name of the SSM parameter with a reusable, tagged Tailscale auth key. Machines already in your tailnet need none. See docs/own-machines.md.',
     only: { mesh: 'tailscale' },
     onChange: 'applied',
     actions: ['invite-machines', 'provision-nodes'],
@@ -113,7 +113,7 @@ export const machineSettings = {
   servers: {
     schema: servers.optional(),
     description:
-      'Number of servers (control plane and etcd): 1, 3, 5 or 7. Default: 3, or 1 with topology: edge.',
+      'Number of servers (control plane and etcd): 1, 3, 5 or 7. Default: 3, or 1 with `topology: edge`.',
     onChange: 'applied',
     actions: [
       'invite-machines',
@@ -127,16 +127,14 @@ export const machineSettings = {
   },
   agents: {
     schema: count(0, 1000, 'agents').optional(),
-    description:
-      'Number of agents (workers), 0 to 1000. More than 256 nodes need a larger cluster-cidr. Default: 3, or 2 with topology: edge.',
+    description: 'Number of agents (workers), 0 to 1000. Default: 3, or 2 with `topology: edge`.',
     onChange: 'applied',
     actions: ['invite-machines', 'provision-nodes', ...SERVER_PHASES, 'install-cilium', 'scale', 'local'],
     shortHelp: 2,
   },
   'server-instance-type': {
     schema: instanceTypes.prefault('t3.large'),
-    description:
-      'Instance types for servers, with at least 8 GiB of memory. If AWS lacks capacity, the next is tried.',
+    description: 'Instance types for servers, in order of preference. Servers need 8 GiB of memory.',
     only: { machines: 'ec2' },
     onChange: { ...NEW_MACHINES, when: removesItems },
     actions: ['provision-nodes', 'local'],
@@ -153,7 +151,7 @@ export const machineSettings = {
   },
   'agent-capacity-type': {
     schema: capacityType.prefault('on-demand'),
-    description: 'on-demand or spot, which falls back to on-demand. Servers are always on-demand.',
+    description: '`on-demand`, or `spot` with on-demand as the fallback. Servers are always on-demand.',
     only: { machines: 'ec2' },
     onChange: NEW_MACHINES,
     actions: ['provision-nodes'],
@@ -161,7 +159,7 @@ export const machineSettings = {
   'node-groups': {
     schema: nodeGroups.prefault(''),
     description:
-      'Groups of agents, instead of agents. A YAML list with name, count, and optionally instance-type, architecture, capacity-type, image, labels, taints and node-setup. Omitted keys come from the other inputs.',
+      'Groups of agents with different settings, as a YAML list. Replaces `agents`. A group has `name` and `count`, and optionally `instance-type`, `architecture`, `capacity-type`, `image`, `labels`, `taints` and `node-setup`.',
     only: { machines: 'ec2' },
     onChange: { ...NEW_MACHINES, when: editsMachines },
     actions: ['provision-nodes', 'join-agents', 'verify-ha', 'scale', 'local'],
@@ -170,7 +168,7 @@ export const machineSettings = {
   'node-setup': {
     schema: setupScript.prefault(''),
     description:
-      'Script or file to run as root on each node before RKE2 first starts. At most 16 KiB; none removes it. Exit code 194 reboots and reruns it. Don’t include secrets, because Systems Manager keeps commands for 30 days.',
+      'Script or script file to run as root on each node before RKE2 first starts. At most 16 KiB; `none` removes it. Don’t include secrets, because Systems Manager keeps commands for 30 days.',
     // A new script reaches existing machines on which RKE2 has not started. setUpNodes warns about the others.
     onChange: 'applied',
     actions: ['provision-nodes', 'scale', 'recover', 'local'],
@@ -181,7 +179,7 @@ export const machineSettings = {
   'volume-size': {
     schema: count(20, 16_384, 'GiB').prefault('30'),
     description:
-      'Root volume size in GiB, at least the image’s. The image’s other disks keep their size. Volumes are gp3, encrypted, and deleted with the node.',
+      'Root volume size in GiB, at least that of the image. Volumes are gp3, encrypted, and deleted with the node.',
     only: { machines: 'ec2' },
     onChange: NEW_MACHINES,
     actions: ['provision-nodes', 'bake-image'],
@@ -190,15 +188,14 @@ export const machineSettings = {
   image: {
     schema: checked(imageFault).prefault('ubuntu-24.04'),
     description:
-      'Operating system: ubuntu-24.04, ubuntu-22.04, amazon-linux-2023, or the id of an AMI with the SSM agent.',
+      'Operating system: `ubuntu-24.04`, `ubuntu-22.04`, `amazon-linux-2023`, or the id of an AMI with the SSM agent.',
     only: { machines: 'ec2' },
     onChange: NEW_MACHINES,
     actions: ['provision-nodes', 'bake-image'],
   },
   'baked-image': {
     schema: flag.prefault('true'),
-    description:
-      'Start machines from a matching bake-image AMI, if one exists. Ignored if image is an AMI id.',
+    description: 'Use a matching AMI from bake-image, if one exists. Ignored if `image` is an AMI id.',
     only: { machines: 'ec2' },
     onChange: NEW_MACHINES,
     actions: ['provision-nodes'],

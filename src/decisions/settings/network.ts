@@ -14,7 +14,7 @@ const MAX_GROUPS = 4
 export const networkSettings = {
   'vpc-id': {
     schema: text(/^vpc-[0-9a-f]{8,17}$/, 'must be a VPC id: vpc-…').optional(),
-    description: 'VPC to use. Default: the VPC of subnet-ids, or the region’s default VPC.',
+    description: 'VPC to use. Default: the VPC of `subnet-ids`, or the region’s default VPC.',
     only: { machines: 'ec2' },
     onChange: 'applied',
     actions: ['provision-nodes', 'bake-image'],
@@ -25,7 +25,7 @@ export const networkSettings = {
       /^subnet-[0-9a-f]{8,17}$/.test(id) ? undefined : `"${id}" is not a subnet id`,
     ).prefault(''),
     description:
-      'Subnets to use, one per zone, in one VPC. Default: one per zone, all public, or all private with access to AWS.',
+      'Subnets to use, one per zone. Default: either public subnets, or private ones that can reach AWS.',
     only: { machines: 'ec2' },
     onChange: NEW_MACHINES,
     actions: ['provision-nodes', 'bake-image'],
@@ -37,7 +37,7 @@ export const networkSettings = {
         error: `at most ${MAX_GROUPS} security groups can be added`,
       })
       .prefault(''),
-    description: 'Extra security groups for all machines, for example to reach a database.',
+    description: 'Up to four extra security groups for all machines.',
     only: { machines: 'ec2' },
     onChange: NEW_MACHINES,
     actions: ['provision-nodes', 'bake-image'],
@@ -46,7 +46,7 @@ export const networkSettings = {
   'ports-between-nodes': {
     schema: portsBetweenNodes,
     description:
-      'Extra ports to open between nodes, such as 9100, 7946/udp or 8000-8010. RKE2’s and Cilium’s ports and NodePorts are already open.',
+      'Extra ports to open between nodes, such as 9100, 7946/udp or 8000-8010. NodePorts are already open.',
     only: { machines: 'ec2' },
     onChange: {
       when: removesItems,
@@ -58,8 +58,7 @@ export const networkSettings = {
   },
   'create-vpc': {
     schema: flag.prefault('false'),
-    description:
-      'Create a VPC with public subnets in three zones (more with min-zones). It is deleted with the cluster.',
+    description: 'Create a VPC with public subnets in at least three zones. It is deleted with the cluster.',
     only: { machines: 'ec2' },
     onChange: 'applied',
     actions: ['provision-nodes', 'bake-image'],
@@ -70,7 +69,7 @@ export const networkSettings = {
         error: `must be between /${LARGEST} and /${SMALLEST}, because each zone gets a sixteenth of it`,
       })
       .prefault('10.40.0.0/16'),
-    description: 'CIDR range for create-vpc.',
+    description: 'CIDR range for `create-vpc`.',
     only: { machines: 'ec2' },
     onChange: NEW_CLUSTER,
     actions: ['provision-nodes', 'bake-image'],
@@ -78,7 +77,7 @@ export const networkSettings = {
   'create-endpoints': {
     schema: flag.prefault('false'),
     description:
-      'Create VPC endpoints for the SSM agent, for subnets without internet access. They are deleted with the cluster.',
+      'Create the VPC endpoints that subnets without internet access need. They are deleted with the cluster.',
     only: { machines: 'ec2' },
     onChange: { when: removesItems, advice: 'existing endpoints stay until the cluster is deleted' },
     actions: ['provision-nodes', 'bake-image'],
@@ -87,7 +86,7 @@ export const networkSettings = {
   'min-zones': {
     schema: count(1, 6, 'zones').prefault('3'),
     description:
-      'Minimum number of zones for several servers. Below 3, a zone outage can take the cluster down.',
+      'Minimum number of zones to spread the servers over. Below 3, a zone outage can stop the cluster.',
     only: { machines: 'ec2' },
     onChange: { advice: 'existing servers stay in their zones. Only new machines get the new value' },
     actions: ['provision-nodes'],
@@ -95,14 +94,13 @@ export const networkSettings = {
   network: {
     schema: choice(...NETWORKS).optional(),
     description:
-      'Timeouts of etcd and Kubernetes. lan: RKE2’s defaults. wan: for several sites. edge: nodes may be offline for a minute. Default: edge with topology: edge, otherwise lan.',
+      'Preset for the timeouts of etcd and Kubernetes. `lan`: RKE2’s defaults. `wan`: for several sites. `edge`: nodes may be offline for a minute. Default: `lan`, or `edge` with `topology: edge`.',
     onChange: RESTART,
     actions: [...SERVER_PHASES, 'upgrade'],
   },
   'health-check': {
     schema: choice('fast', 'classic').prefault('fast'),
-    description:
-      'Load balancer health check. fast: HTTPS every 10 s, threshold 2. classic: TCP every 30 s, threshold 3.',
+    description: 'The load balancer’s health check. `fast`: HTTPS every 10 s. `classic`: TCP every 30 s.',
     only: { machines: 'ec2' },
     onChange: NEW_CLUSTER,
     actions: ['provision-nodes'],

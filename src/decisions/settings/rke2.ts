@@ -14,7 +14,7 @@ export const rke2Settings = {
   'rke2-version': {
     schema: versionInput.prefault('stable'),
     description:
-      'RKE2 version: stable, latest, a minor version (v1.35), or an exact one (v1.35.4+rke2r1). The v is optional, and v1.35.4 means v1.35.4+rke2r1.',
+      'RKE2 version: `stable`, `latest`, a minor version (v1.35), or an exact one (v1.35.4+rke2r1). v1.35.4 means v1.35.4+rke2r1.',
     onChange: 'not-kept',
     actions: ['provision-nodes', 'bake-image', 'local'],
     shortHelp: 3,
@@ -28,7 +28,7 @@ export const rke2Settings = {
   },
   'artifact-url': {
     schema: httpUrl.prefault(RELEASES),
-    description: 'Where nodes download RKE2, as <version>/<file>. Use a mirror for air-gapped clusters.',
+    description: 'URL under which nodes download RKE2, as <version>/<file>.',
     onChange: 'applied',
     actions: ['provision-nodes', ...SERVER_PHASES, 'join-agents', 'upgrade', 'bake-image'],
     inCopy: 'free',
@@ -36,7 +36,7 @@ export const rke2Settings = {
   'server-taints': {
     schema: taints.prefault('CriticalAddonsOnly=true:NoExecute'),
     description:
-      'Taints for servers, key=value:Effect. Not applied without agents. RKE2’s install Jobs must tolerate them.',
+      'Taints for servers, as key=value:Effect, or `none`. Ignored without agents. RKE2’s install Jobs must tolerate them.',
     onChange: REGISTERED,
     actions: [...SERVER_PHASES, 'verify-ha', 'local'],
     // Without agents `spec` has no taints, but existing servers keep theirs.
@@ -44,19 +44,19 @@ export const rke2Settings = {
   },
   'server-labels': {
     schema: labels.prefault(''),
-    description: 'Labels for servers, key=value.',
+    description: 'Labels for servers, as key=value.',
     onChange: REGISTERED,
     actions: [...SERVER_PHASES, 'verify-ha', 'local'],
   },
   'agent-labels': {
     schema: labels.prefault(''),
-    description: 'Labels for agents, key=value. The role label worker is always set.',
+    description: 'Labels for agents, as key=value.',
     onChange: REGISTERED,
     actions: ['join-agents', 'verify-ha', 'local'],
   },
   'agent-taints': {
     schema: taints.prefault(''),
-    description: 'Taints for agents, key=value:Effect.',
+    description: 'Taints for agents, as key=value:Effect.',
     onChange: REGISTERED,
     actions: ['join-agents', 'verify-ha', 'local'],
   },
@@ -64,7 +64,7 @@ export const rke2Settings = {
     schema: rke2ConfigFile().prefault(''),
     readScalar: rke2Scalar,
     description:
-      'RKE2’s config.yaml for all nodes, as YAML or a file path. Agents get only the agent keys. Unknown keys are rejected.',
+      'RKE2’s config.yaml for all nodes, as YAML or a file path. Agents get only the keys that apply to them.',
     onChange: RESTART,
     actions: [...SERVER_PHASES, 'join-agents', 'upgrade', 'local'],
     canonical: withRoundedMode,
@@ -72,7 +72,7 @@ export const rke2Settings = {
   'rke2-server-config': {
     schema: rke2ConfigFile('server').prefault(''),
     readScalar: rke2Scalar,
-    description: 'RKE2 settings for servers only. They override rke2-config; key+ appends to a list.',
+    description: 'Overrides of `rke2-config` for servers. `key+` appends to a list.',
     onChange: RESTART,
     actions: [...SERVER_PHASES, 'upgrade', 'local'],
     canonical: withRoundedMode,
@@ -80,15 +80,14 @@ export const rke2Settings = {
   'rke2-agent-config': {
     schema: rke2ConfigFile('agent').prefault(''),
     readScalar: rke2Scalar,
-    description: 'RKE2 settings for agents only. They override rke2-config; key+ appends to a list.',
+    description: 'Overrides of `rke2-config` for agents. `key+` appends to a list.',
     onChange: RESTART,
     actions: ['join-agents', 'upgrade', 'local'],
   },
   registries: {
     schema: registriesInput.prefault(''),
     readScalar: registriesScalar,
-    description:
-      'RKE2’s registries.yaml, as YAML or a file path. Passwords reach the nodes through Parameter Store.',
+    description: 'RKE2’s registries.yaml, with mirrors and passwords, as YAML or a file path.',
     onChange: {
       advice:
         'only nodes that join from now on get the new file. On existing nodes, edit /etc/rancher/rke2/registries.yaml, and then run upgrade with restart: true',
@@ -100,8 +99,7 @@ export const rke2Settings = {
   'audit-policy': {
     schema: auditPolicy.prefault(''),
     readScalar: auditScalar,
-    description:
-      'Kubernetes audit policy, as YAML or a file path. Servers log to /var/lib/rancher/rke2/server/logs/audit.log.',
+    description: 'Kubernetes audit policy, as YAML or a file path.',
     onChange: RESTART,
     actions: [...SERVER_PHASES, 'upgrade', 'local'],
   },
@@ -109,7 +107,7 @@ export const rke2Settings = {
     schema: podSecurity.optional(),
     readScalar: admissionScalar,
     description:
-      'Pod Security Standard for unlabelled namespaces: privileged, baseline or restricted; or an admission file with your own exemptions, as YAML or a file path. Default: privileged, or restricted with profile: cis in rke2-config.',
+      'Pod Security Standard for unlabelled namespaces: `privileged`, `baseline` or `restricted`. Also takes an admission configuration, as YAML or a file path. Default: `privileged`, or `restricted` with RKE2’s CIS profile.',
     onChange: {
       advice:
         'create a new cluster, or set it per namespace with kubectl label namespace NAME pod-security.kubernetes.io/enforce=baseline',
@@ -119,8 +117,7 @@ export const rke2Settings = {
   },
   manifests: {
     schema: manifestsInput.prefault(''),
-    description:
-      'Manifests for RKE2 to apply at startup: a directory, a file or YAML. A HelmChartConfig customizes a bundled chart.',
+    description: 'Manifests to apply once, when the cluster is created: a directory, a file or YAML.',
     onChange: 'not-kept',
     actions: ['bootstrap-first-server', 'local'],
     valueName: 'PATH|YAML',
@@ -128,7 +125,7 @@ export const rke2Settings = {
   storage: {
     schema: choice('local', 'ebs', 'none').prefault('local'),
     description:
-      'Default StorageClass of a new cluster. local: directories on the nodes. ebs: EBS volumes, deleted with the cluster. none: install your own.',
+      'Default StorageClass of a new cluster. `local`: directories on the nodes. `ebs`: EBS volumes, deleted with the cluster. `none`: install your own.',
     onChange: {
       advice:
         'only applies to a new cluster. Change the StorageClass with kubectl, or use another cluster-name',
@@ -140,28 +137,27 @@ export const rke2Settings = {
   'cloud-provider': {
     schema: choice('none', 'aws').prefault('none'),
     description:
-      'none or aws. aws gives a new cluster a load balancer for each LoadBalancer Service. They are deleted with the cluster.',
+      '`none` or `aws`. With `aws`, each LoadBalancer Service gets a load balancer, which is deleted with the cluster. Only for a new cluster.',
     onChange: NEW_CLUSTER,
     actions: ['provision-nodes', 'bootstrap-first-server', 'local'],
     steps: ['bootstrap-first-server'],
   },
   join: {
     schema: choice('parallel', 'serial').prefault('parallel'),
-    description:
-      'How servers join. parallel: all start together, though etcd admits one at a time. serial: one after another.',
+    description: 'Whether servers start together (`parallel`) or one after another (`serial`).',
     onChange: 'not-kept',
     actions: ['join-servers', 'local'],
   },
   hubble: {
     schema: flag.prefault('true'),
-    description: 'Enable Hubble, with relay and UI.',
+    description: 'Enable Cilium’s Hubble, with relay and UI.',
     onChange: 'applied',
     actions: ['provision-nodes', 'bootstrap-first-server', 'install-cilium', 'local'],
     steps: ['install-cilium'],
   },
   wireguard: {
     schema: flag.optional(),
-    description: 'Encrypt pod traffic with WireGuard. Default: true, unless Tailscale already encrypts it.',
+    description: 'Encrypt pod traffic with WireGuard. Default: `true`, unless Tailscale encrypts it.',
     onChange: 'applied',
     actions: ['provision-nodes', 'bootstrap-first-server', 'install-cilium', 'verify-ha'],
     steps: ['install-cilium'],
@@ -169,8 +165,7 @@ export const rke2Settings = {
   'cilium-values': {
     schema: valuesText.prefault(''),
     readScalar: ciliumScalar,
-    description:
-      'Values or a HelmChartConfig for rke2-cilium, as YAML or a file path. Unknown keys and values that can’t work on AWS are rejected.',
+    description: 'Helm values or a HelmChartConfig for rke2-cilium, as YAML or a file path.',
     onChange: 'applied',
     actions: ['bootstrap-first-server', 'install-cilium', 'local'],
     steps: ['install-cilium'],

@@ -11,7 +11,7 @@ export const backup = defineOperation({
   icon: 'archive',
   inputs: inputsOf(inputsFor('on-cluster', 'backup')),
   outputs: {
-    backup: 'URL of the snapshot, for restore-from. Without backup-to, its path on the server.',
+    backup: 'URL of the snapshot, for `restore-from`. Without `backup-to`, its path on the server.',
     objects: 'Number of Kubernetes objects in the snapshot.',
   },
   run: async (given, io): Promise<unknown> => runInFrame((await import('./backup.ts')).backup, given, io),

@@ -13,8 +13,7 @@ const images = z
 export const loadImages = defineOperation({
   id: 'load-images',
   name: 'Load images into an RKE2 cluster',
-  description:
-    'Loads container images from Docker, Podman or archives into every node, without a registry. Nodes that join later get them too.',
+  description: 'Loads container images from Docker, Podman or archives into every node, without a registry.',
   icon: 'upload',
   inputs: inputsOf({ ...inputsFor('on-cluster', 'load-images'), images }),
   outputs: {},

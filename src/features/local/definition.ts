@@ -30,7 +30,7 @@ export const localCloud = defineOperation({
       .string()
       .optional()
       .describe(
-        'Run real RKE2, so that workloads, Services, volumes, `kubectl create` and `helm install` work. Set a channel (`stable`, `v1.35`), a version (`v1.35.4+rke2r1`), a release URL, or a directory with the tarball, images and checksums in `<version>/`. Requires sudo, and 1.6 GiB of memory per server and 0.7 GiB per agent. Default: a simulation that runs no containers.',
+        'The real RKE2 release to run, which workloads need: a channel (`stable`, `v1.35`), a version, a release URL, or a directory with the tarball, images and checksums in `<version>/`. Requires sudo, and 1.6 GiB of memory per server and 0.7 GiB per agent. Default: a simulation that runs no containers.',
       ),
     'channel-url': z
       .string()
@@ -62,7 +62,7 @@ export const localCloud = defineOperation({
     account: choice('established', 'new')
       .prefault('established')
       .describe(
-        'new simulates the limits of a new AWS account, which refuses load balancers, most instance types, and the first launches.',
+        '`established` or `new`. A new AWS account refuses load balancers, most instance types, and the first launches.',
       ),
     'control-plane': controlPlaneChoice
       .prefault('auto')
@@ -72,14 +72,13 @@ export const localCloud = defineOperation({
     topology: choice('cloud', 'datacenter', 'edge')
       .prefault('cloud')
       .describe(
-        'datacenter adds real nginx and keepalived for machines outside EC2, downloaded if missing. edge adds a tailnet, with real Tailscale if it was built, otherwise a plain tunnel.',
+        'What to simulate besides EC2. `cloud`: nothing. `datacenter`: own machines behind real nginx and keepalived, downloaded if missing. `edge`: a tailnet, with real Tailscale if it was built, otherwise a plain tunnel.',
       ),
   }),
   outputs: {
     endpoint: 'URL of the AWS APIs, also exported as AWS_ENDPOINT_URL for later steps.',
-    'channel-url': 'Value for `channel-url` of the cluster actions: the local RKE2 release channels.',
-    'artifact-url':
-      'Value for `artifact-url` of the cluster actions: the local mirror of the RKE2 artifacts, at its address on the nodes.',
+    'channel-url': 'Pass this as `channel-url` to the step that creates the cluster.',
+    'artifact-url': 'Pass this as `artifact-url` to the same step.',
   },
   async run({ given: _, ...options }, io) {
     const { speed } = options

@@ -15,7 +15,7 @@ export const bakeImage = defineOperation({
   inputs: inputsOf({
     ...inputsFor('bake-image'),
     image: inputs.image.describe(
-      'Operating system: ubuntu-24.04, ubuntu-22.04, amazon-linux-2023, or the id of an AMI with the SSM agent.',
+      'Operating system: `ubuntu-24.04`, `ubuntu-22.04`, `amazon-linux-2023`, or the id of an AMI with the SSM agent.',
     ),
     'instance-type': inputs['server-instance-type']
       .meta({ shortHelp: 15 })
@@ -27,16 +27,18 @@ export const bakeImage = defineOperation({
         error: 'must be at least 1d, because no machine starts from an image that expires within an hour',
       })
       .prefault('30d')
-      .describe('Lifetime of the image. After expiry, sweep deletes the image and its snapshots.'),
+      .describe(
+        'Lifetime of the image, at least 1d. Afterwards, a sweep deletes it and its snapshots once no machine uses it.',
+      ),
     import: flag
       .prefault('false')
       .describe(
-        'Import the container images into containerd while baking. This saves each new machine half a minute of CPU time.',
+        'Import RKE2’s container images into containerd while baking, so that new machines don’t have to.',
       ),
     'volume-size': inputs['volume-size']
       .prefault('20')
       .describe(
-        'Size of the image’s root volume in GiB. Machines with a smaller volume-size can’t start from it.',
+        'Size of the image’s root volume in GiB. Clusters with a smaller `volume-size` don’t use the image.',
       ),
   }),
   outputs: {

@@ -15,13 +15,13 @@ export const save = defineOperation({
     as: inputs['cluster-name']
       .meta({ valueName: 'NAME' })
       .describe(
-        'Name of the saved cluster, for use with from. A completed save replaces any earlier save of that name.',
+        'Name of the saved cluster, for use with `from`. A completed save replaces any earlier save of that name.',
       ),
     // biome-ignore lint/suspicious/noThenProperty: it is no function, so nothing takes the inputs for a promise
     then: choice('start', 'delete')
       .prefault('start')
       .describe(
-        'Whether to start or delete the cluster after saving it. If the save fails, the cluster is always started again.',
+        'Whether to `start` or `delete` the cluster after saving it. If the save fails, the cluster is always started again.',
       ),
     ttl: duration
       .refine((seconds) => seconds >= 3600, {
@@ -29,7 +29,7 @@ export const save = defineOperation({
       })
       .prefault('7d')
       .describe(
-        'Lifetime of the saved cluster. After expiry, sweep deletes it. The original cluster keeps its own ttl. If you leave it out, and the save that it replaces had a longer ttl, that ttl applies.',
+        'How long to keep the saved cluster before a sweep deletes it. Without a value, a save that replaces a longer-lived one gets that lifetime. The original cluster’s `ttl` doesn’t change.',
       ),
   }),
   outputs: {

@@ -9,23 +9,20 @@ import { doubtfulOutput, failureOutput } from '../../entry/outputs.ts'
 export const teardown = defineOperation({
   id: 'teardown',
   name: 'Tear an RKE2 cluster down',
-  description:
-    'Deletes everything with the cluster’s tags, and checks that nothing is left. Needs no output from an earlier step.',
+  description: 'Deletes a cluster with all its resources, and checks that nothing is left.',
   icon: 'trash-2',
   inputs: inputsOf({
     ...inputsFor('on-cluster', 'teardown'),
     timeout: inputs.timeout.describe('Timeout for the whole deletion.'),
-    protect: inputs.protect.describe('Set to false to delete a protected cluster.'),
+    protect: inputs.protect.describe('Set to `false` to delete a protected cluster.'),
     'dry-run': dryRunInput.describe('Only show what would be deleted.'),
     'keep-existing': flag
       .prefault('false')
-      .describe(
-        'Keep a cluster that worked before this run, as teardown: on-failure does. For cleanup jobs.',
-      ),
+      .describe('Don’t delete a cluster that worked before this run. For cleanup jobs.'),
     'only-own': flag
       .prefault('false')
       .describe(
-        'Keep a cluster that another run created, unless this run has taken it over. For cleanup jobs, which run even if the main job created nothing.',
+        'Don’t delete a cluster that another run created, unless this run has taken it over. For cleanup jobs, which run even if the main job created nothing.',
       ),
     'job-status': jobStatusInput['job-status'].describe(
       'Don’t set this. GitHub fills it in, so that a cancelled job doesn’t wait for a background verification.',
@@ -33,7 +30,7 @@ export const teardown = defineOperation({
   }),
   outputs: {
     residue:
-      'Remaining resources, as JSON by kind. The step fails if any remain, unless the cluster was kept on purpose (hold-on-failure, only-own, keep-existing), which a notice explains.',
+      'The resources that are left, as JSON by kind. The step fails if there are any, unless `hold-on-failure`, `only-own` or `keep-existing` kept the cluster.',
     removed: 'What was deleted (or would be, in a dry run), as JSON by kind.',
     ...doubtfulOutput,
     ...failureOutput,

@@ -14,7 +14,7 @@ const execInputs = {
     .refine((words) => words.length > 0, { error: 'must name at least one node' })
     .meta({ valueName: 'NODES' })
     .describe(
-      'Nodes to run on, separated by commas: all, servers, agents, a node group, or names such as demo-agent-1 or agent-1.',
+      'Nodes to run on, separated by commas: `all`, `servers`, `agents`, a node group, or names such as agent-1.',
     ),
   timeout: duration.prefault('20m').describe('Stop the command after this long.'),
   'aws-region': inputs['aws-region'],
@@ -34,7 +34,7 @@ export const exec = defineOperation({
         if (fault) context.addIssue(fault)
       })
       .describe(
-        'The script, at most 16 KiB. Without a #! line, it runs in bash -e -o pipefail. Don’t include or print secrets, because Systems Manager keeps scripts and output for 30 days.',
+        'The script, at most 16 KiB. Without a #! line, it runs in `bash -e -o pipefail`. Don’t include or print secrets, because Systems Manager keeps scripts and output for 30 days.',
       ),
   }),
   outputs: {

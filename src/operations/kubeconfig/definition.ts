@@ -15,7 +15,7 @@ export const kubeconfig = defineOperation({
     'api-access': choice('session', 'balancer')
       .prefault('session')
       .describe(
-        'How kubectl reaches the API. session: through Systems Manager. balancer: through the load balancer, if this machine may reach it.',
+        'How kubectl reaches the API. `session`: through a Systems Manager tunnel. `balancer`: through the load balancer, if this machine may reach it.',
       ),
   }),
   outputs: {

@@ -23,7 +23,7 @@ export const list = defineOperation({
     saved:
       'The saved clusters as a JSON list: id, name, cluster (the original), servers, agents, status (ready, expired, replaced, incomplete), rke2Version, savedAt, expiresAt, gib and usdPerMonth.',
     backups:
-      'With the input backups, a JSON list: url (for restore-from), takenAt and bytes. By folder, then the oldest first.',
+      'With the input `backups`, a JSON list: url (for `restore-from`), takenAt and bytes. Sorted by folder, oldest first.',
   },
   run: async (given, io): Promise<unknown> => (await import('./list.ts')).runList(given, io),
   command: {

@@ -7,13 +7,13 @@ import { cloudInput } from '../../features/local/decisions/local-settings.ts'
 export const nodeLogs = defineOperation({
   id: 'node-logs',
   name: 'Fetch logs and state of every node',
-  description: 'Saves the logs and state of every machine to files, without secrets.',
+  description: 'Saves the logs and state of every machine to files, with secrets removed.',
   icon: 'file-text',
   inputs: inputsOf({
     ...inputsFor('node-logs'),
     // `diagnose` passes it on, and GitHub warns of an input that is not declared.
     cloud: cloudInput.cloud.describe(
-      'aws or local. The step fails if the job uses the other. Default: the job’s cloud.',
+      '`aws` or `local`. The step fails if the job uses the other. Default: the job’s cloud.',
     ),
   }),
   withoutName: 'any',

@@ -6,7 +6,7 @@ import { costOutput } from '../../entry/outputs.ts'
 export const plan = defineOperation({
   id: 'plan',
   name: 'Plan an RKE2 cluster',
-  description: 'Shows what a run would create in your AWS account, and what already exists. Creates nothing.',
+  description: 'Shows what a run would create in your AWS account, and what it would cost. Changes nothing.',
   icon: 'map',
   inputs: inputsOf(inputs),
   withoutName: 'plan',

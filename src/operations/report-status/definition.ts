@@ -31,21 +31,21 @@ export const reportStatusInputs = z.object({
     })
     .transform((state) => STATES[state])
     .describe(
-      'pending, success, failure or error; or the result of a job (success, failure, cancelled, skipped), where the last two are error, because nothing was proven; or the verdict on a cluster (pass, fail, pending).',
+      'The status: `pending`, `success`, `failure` or `error`. Also takes a verdict (`pass`, `fail`) or a job’s result, where `cancelled` and `skipped` become `error`.',
     ),
   context: z
     .string()
     .prefault('rke2-action/ha')
-    .describe('Name of the status, the same at the start and at the end.'),
+    .describe('Name of the status. Use the same at the start and at the end.'),
   description: z.string().prefault('').describe('One line, truncated to 140 characters.'),
   'target-url': z
     .string()
     .prefault('')
     .describe(
-      'Where the status links to, such as the output report-url of our reusable workflows. Defaults to the run.',
+      'Where the status links to, such as the output `report-url` of the reusable workflows. Default: the run.',
     ),
   sha: fromRunner('github.event.pull_request.head.sha || github.sha').describe(
-    'The commit. Defaults to the head of the pull request, or else the run’s commit.',
+    'The commit that gets the status. Default: the head of the pull request, or else the run’s commit.',
   ),
   token: fromRunner('github.token').describe(
     'A token that may write commit statuses. The job’s own needs the permission `statuses: write`.',

@@ -71,7 +71,7 @@ export const provisionNodes = defineOperation({
     teardown: choice('never', 'on-failure', 'always', 'config')
       .optional()
       .describe(
-        'When to delete the cluster at the end of the job: never, always or on-failure, as in the root action; or config, to follow that file. Default with cluster-name: never, whatever config says, because the next phases may run in other jobs. Without a name: as config says, or always.',
+        'When to delete the cluster at the end of the job: `always`, `never`, `on-failure`, or `config` to use that file’s value. A named cluster follows the file only on request, because its next phases may run in other jobs. Default: `never` with `cluster-name`, otherwise the value in `config`, or `always`.',
       ),
     'job-status': jobStatusInput['job-status'].describe(
       'Don’t set this. GitHub fills it in, so that a failed job can be explained.',
@@ -89,21 +89,21 @@ export const provisionNodes = defineOperation({
 export const bootstrapFirstServer = phaseAction({
   id: 'bootstrap-first-server',
   name: 'Bootstrap the first RKE2 server',
-  description: 'Starts the cluster’s first server, with the Cilium values already in place.',
+  description: 'Starts RKE2 on the first server, which initializes etcd and the Kubernetes API.',
   icon: 'play-circle',
 })
 
 export const joinServers = phaseAction({
   id: 'join-servers',
   name: 'Join RKE2 servers',
-  description: 'Joins the other servers, and waits until each is a healthy etcd voter.',
+  description: 'Joins the other servers, and waits until each is a healthy voting member of etcd.',
   icon: 'git-merge',
 })
 
 export const joinAgents = phaseAction({
   id: 'join-agents',
   name: 'Join RKE2 agents',
-  description: 'Joins all agents together and sets their role label.',
+  description: 'Joins all agents (workers) to the cluster, in parallel.',
   icon: 'users',
 })
 
@@ -115,6 +115,6 @@ export const installCilium = phaseAction({
   icon: 'share-2',
   outputs: {
     'kubeconfig-path':
-      'Path of the admin kubeconfig, with cloud: local, or if a step of this job had api-access in config. Then KUBECONFIG is set too.',
+      'Path of the admin kubeconfig. It is set, along with KUBECONFIG, only with `cloud: local`, or if a step of this job had `api-access` in `config`.',
   },
 })

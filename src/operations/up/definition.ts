@@ -21,7 +21,7 @@ export const cluster = defineOperation({
     ...costOutput,
     'kubeconfig-path': 'Path of the admin kubeconfig, readable in this job only.',
     ...reportOutputs,
-    verdict: 'pass or fail; pending with wait-for: nodes.',
+    verdict: '`pass` or `fail`, or `pending` with `wait-for: nodes`.',
   },
   run: async (given, io): Promise<unknown> => runInFrame((await import('./up.ts')).up, given, io),
   post: endJob,

@@ -39,7 +39,7 @@ export const upgrade = defineOperation({
       'drain-timeout': duration
         .optional()
         .describe(
-          'How long draining an agent may take before the upgrade stops. Default: 10m, or timeout if shorter.',
+          'How long draining an agent may take before the upgrade stops. Default: 10m, or `timeout` if that is shorter.',
         ),
       'dry-run': dryRunInput.describe('Only show the plan.'),
       ...verifyInputs,
@@ -52,7 +52,7 @@ export const upgrade = defineOperation({
     'kubeconfig-path': 'Path of the admin kubeconfig, readable in this job only.',
     ...reportOutputs,
     steps: 'What was done (or planned, in a dry run), as a JSON list of sentences.',
-    'exit-code': 'Exit code of run.',
+    'exit-code': 'Exit code of the command in `run`.',
   },
   run: async (given, io): Promise<unknown> => runInFrame((await import('./upgrade.ts')).upgrade, given, io),
   post: endJob,

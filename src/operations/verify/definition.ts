@@ -9,21 +9,21 @@ export const verifyHa = defineOperation({
   id: 'verify-ha',
   name: 'Prove that an RKE2 cluster is highly available',
   description:
-    'Checks etcd, the API, the load balancer, leases, nodes and Cilium, and runs a conformance test. On request it powers off a server, measures the outage, and restores the server.',
+    'Checks etcd, the API, the load balancer, the nodes and Cilium, and runs conformance tests. On request, it also causes failures and measures the outage.',
   icon: 'check-circle',
   inputs: inputsOf({
     ...inputsFor('on-cluster', 'verify-ha'),
     'cluster-name': inputs['cluster-name']
       .optional()
       .describe(
-        'Name of the cluster. With instance-ids or instance-tags it is only the title of the report.',
+        'Name of the cluster. With `instance-ids` or `instance-tags`, it is only the title of the report.',
       ),
     ...selectionInputs,
     ...verifyInputs,
     'on-busy': inputs['on-busy'].describe(
-      'If another run is drilling the cluster: fail, or wait up to timeout.',
+      'Whether to `fail` or `wait` (up to `timeout`) if another run is in a drill on this cluster.',
     ),
-    timeout: inputs.timeout.describe('How long to wait for another run, with on-busy: wait.'),
+    timeout: inputs.timeout.describe('How long to wait for another run, with `on-busy: wait`.'),
   }),
   outputs: { ...reportOutputs, ...failureOutput },
   run: async (given, io): Promise<unknown> => (await import('./verify.ts')).runVerifyHa(given, io),

@@ -20,14 +20,13 @@ inputRules.add(callInputs, {
 export const checkInputs = defineOperation({
   id: 'check-inputs',
   name: 'Check the inputs of a reusable workflow',
-  description:
-    'Validates a call of cluster-up, cluster-own-machines or cluster-local before anything is created.',
+  description: 'Validates the inputs of a reusable workflow before anything is created.',
   icon: 'check-square',
   inputs: callInputs,
   outputs: {
     config:
-      'With cloud: local, the path of a copy of config without the settings that only AWS has. Empty if it has none.',
-    'logs-of': 'The setting of this name in config.',
+      'With `cloud: local`, the path of a copy of `config` without the settings that only apply on AWS. Empty if there are no such settings.',
+    'logs-of': 'The value of `logs-of` in `config`.',
     deadline:
       'When the job’s verification and command must end, so that time is left for a diagnosis. In UTC.',
     ...failureOutput,

@@ -18,11 +18,13 @@ export const selectionInputs = {
   )
     .prefault('')
     .describe(
-      'Select any RKE2 cluster, instead of cluster-name, by the ids of all its EC2 instances or managed nodes (mi-…).',
+      'Ids of all the EC2 instances or managed nodes (mi-…) of a cluster. Use them instead of `cluster-name` to verify any RKE2 cluster.',
     ),
   'instance-tags': list((tag) => (/^[^=]+=/.test(tag) ? undefined : `${tag} is not a tag: use key=value`))
     .prefault('')
-    .describe('Select any RKE2 cluster by tags, key=value, that all its machines have and no others do.'),
+    .describe(
+      'Like `instance-ids`, but selects by tags, as key=value. All the cluster’s machines must have them, and no others.',
+    ),
 }
 
 interface SelectionSettings {

@@ -22,7 +22,7 @@ export const containerImageSettings = {
   'images-bucket': {
     schema: checked(s3UrlFault).optional(),
     description:
-      'Your own bucket for transferring images: s3://BUCKET/FOLDER. Default: a bucket that is deleted with the cluster.',
+      'Your own bucket for transferring images: s3://BUCKET/FOLDER. Default: one that is deleted with the cluster.',
     onChange: 'applied',
     actions: ['load-images'],
     steps: ['install-cilium'],

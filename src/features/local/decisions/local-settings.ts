@@ -14,7 +14,7 @@ export const cloudInput = {
   cloud: choice('aws', 'local')
     .optional()
     .describe(
-      'aws or local. local runs real RKE2 on this runner until the job ends, without AWS. It requires Linux and sudo, and defaults to one server, no agents, profile: local and no WireGuard. Default: aws, unless an earlier step chose local.',
+      'Where the cluster runs: on `aws`, or with `local` on this runner until the job ends. `local` requires Linux and sudo, and defaults to one server. Default: `aws`, unless an earlier step chose `local`.',
     ),
 }
 
@@ -145,10 +145,10 @@ export const MACHINE_KEYS = ['instance-type', 'architecture', 'capacity-type', '
 
 const PARTLY_DIFFERENT: Readonly<Record<string, string>> = {
   'node-groups': `no ${MACHINE_KEYS.map((key) => `\`${key}\``).join(', ')}`,
-  'node-setup': 'no packages',
+  'node-setup': 'can’t install packages',
   'api-access': 'default `balancer`',
-  'restore-from': 'only a file in the step that starts the local cloud',
-  expose: 'also `8080:80`, which AWS refuses',
+  'restore-from': 'must be a file in the step that starts the local cloud',
+  expose: 'ports answer on localhost, and `8080:80` chooses the local port',
 }
 
 const groupFaults = (groups: unknown): InputError[] =>
