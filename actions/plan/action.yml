@@ -103,10 +103,10 @@ inputs:
     description: "Load balancer for the API. `nlb`: AWS’s network load balancer. `nginx`: two of your own machines. `none`: clients use one server. Default: `nlb` on EC2, `nginx` with `topology: datacenter`, otherwise `none`."
     required: false
   balancer-address:
-    description: "The API’s address with `balancer: nginx`: a free IPv4 address in the two machines’ network."
+    description: "The API’s address on the nginx balancer: a free IPv4 address in the two machines’ network."
     required: false
   balancer-timeout:
-    description: "Idle timeout of `balancer: nginx`, at least 10m. Default: 1h."
+    description: "Idle timeout of the nginx balancer, at least 10m. Default: 1h."
     required: false
   load-balancer:
     description: "Whether the load balancer is `internal` or `internet-facing`. Default: internal."

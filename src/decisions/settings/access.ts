@@ -42,8 +42,7 @@ export const accessSettings = {
         ? `"${value}" is not an IPv4 address, such as 192.168.10.5`
         : undefined,
     ).prefault(''),
-    description:
-      'The API’s address with `balancer: nginx`: a free IPv4 address in the two machines’ network.',
+    description: 'The API’s address on the nginx balancer: a free IPv4 address in the two machines’ network.',
     only: { balancer: 'nginx' },
     onChange: 'applied',
     actions: ['provision-nodes'],
@@ -55,7 +54,7 @@ export const accessSettings = {
           'must be at least 10m, because kubectl logs -f, kubectl exec and controller watches can be idle for minutes',
       })
       .prefault('1h'),
-    description: 'Idle timeout of `balancer: nginx`, at least 10m.',
+    description: 'Idle timeout of the nginx balancer, at least 10m.',
     only: { balancer: 'nginx' },
     onChange: 'applied',
     actions: ['provision-nodes'],
