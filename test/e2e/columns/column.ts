@@ -9,7 +9,7 @@ import type { Column, Row, Seen } from './row.ts'
 import { ROWS } from './rows.ts'
 import { type ControlPlane, judged, readTable, withColumn, writeTable } from './table.ts'
 
-const FILE = new URL('README.md', import.meta.url)
+const FILE = new URL('expected.tsv', import.meta.url)
 
 /** Declares a test that runs each row with one control plane, and compares the results with the table. */
 export function columnTests(controlPlane: ControlPlane, kubernetes?: KubernetesBinaries): void {
@@ -24,13 +24,12 @@ export function columnTests(controlPlane: ControlPlane, kubernetes?: KubernetesB
   for (const row of ROWS) step(`${row.kind}: ${row.name}`, async () => seen.set(row, await row.run(column)))
 
   step('the table is what was seen', () => {
-    const text = readFileSync(FILE, 'utf8')
-    const written = readTable(text)
+    const written = readTable(readFileSync(FILE, 'utf8'))
     const lines = withColumn(written, controlPlane, ROWS, seen)
     if (JSON.stringify(judged(lines)) === JSON.stringify(judged(written.values()))) return
-    const fresh = join(mkdtempSync(join(tmpdir(), 'rke2-action-columns-')), 'README.md')
-    writeFileSync(fresh, writeTable(text, lines))
-    console.error(`If the new results are right: cp ${fresh} test/e2e/columns/README.md`)
+    const fresh = join(mkdtempSync(join(tmpdir(), 'rke2-action-columns-')), 'expected.tsv')
+    writeFileSync(fresh, writeTable(lines))
+    console.error(`If the new results are right: cp ${fresh} test/e2e/columns/expected.tsv`)
     expect(judged(lines)).toEqual(judged(written.values()))
   })
 }

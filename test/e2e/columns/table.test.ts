@@ -5,7 +5,7 @@ import type { Row, Seen } from './row.ts'
 import { ROWS } from './rows.ts'
 import { faultsOf, judged, readTable, withColumn, writeTable } from './table.ts'
 
-const text = readFileSync(new URL('README.md', import.meta.url), 'utf8')
+const text = readFileSync(new URL('expected.tsv', import.meta.url), 'utf8')
 
 test('the table that is committed has both columns of every row, equal or with the reason', () => {
   const written = readTable(text)
@@ -57,8 +57,7 @@ test('a row that was not run, differs for no reason, or gives a reason for nothi
   const upstream = new Map(rows.map((one, at) => [one, seen([1, 2].includes(at) ? 'fail' : 'pass', 'x')]))
   const half = withColumn(new Map(), 'light', rows, light)
   expect(faultsOf(half)).toHaveLength(5)
-  const markdown = writeTable(text, half)
-  const whole = withColumn(readTable(markdown), 'upstream', rows, upstream)
+  const whole = withColumn(readTable(writeTable(half)), 'upstream', rows, upstream)
   expect(faultsOf(whole).map((fault) => fault.split(':')[1])).toEqual([' unequal', ' needless', ' left'])
-  expect(judged(readTable(writeTable(markdown, whole)).values())).toEqual(judged(whole))
+  expect(judged(readTable(writeTable(whole)).values())).toEqual(judged(whole))
 })

@@ -1,3 +1,4 @@
+import { rowsOfTsv, toTsv } from '../../tsv.ts'
 import type { Row, Seen } from './row.ts'
 
 const CONTROL_PLANES = ['light', 'upstream'] as const
@@ -12,35 +13,36 @@ export interface Line {
 }
 
 const NOT_RUN = 'not run'
-const HEAD = `| | ${CONTROL_PLANES.join(' | ')} | ${CONTROL_PLANES.map((name) => `seen with ${name}`).join(' | ')} | why they differ |`
-const RULE = '|---|---|---|---|---|---|'
+const HEADER = [
+  'row',
+  ...CONTROL_PLANES,
+  ...CONTROL_PLANES.map((name) => `seen with ${name}`),
+  'why they differ',
+]
 
 const nameOf = ({ kind, name }: Row) => `${kind}: ${name}`
 const cell = (text: string) => text.replaceAll('|', '/').replaceAll(/\s+/g, ' ').trim().slice(0, 200)
 const foundOf = ({ verdict, cause }: Seen) => cell(`${verdict}: ${cause}`)
 
 /** The lines of a table that was written, by row. */
-export function readTable(markdown: string): Map<string, Line> {
-  const table = markdown.slice(markdown.indexOf(RULE) + RULE.length).trim()
-  const rows = table.split('\n').filter((line) => line.startsWith('|'))
-  const lines = rows.map((line): Line => {
-    const [row = '', light = '', upstream = '', byLight = '', byUpstream = '', differs = ''] = line
-      .slice(1)
-      .split('|')
-      .map((text) => text.trim())
+export function readTable(tsv: string): Map<string, Line> {
+  const lines = rowsOfTsv(tsv).map((cells): Line => {
+    const [row = '', light = '', upstream = '', byLight = '', byUpstream = '', differs = ''] = cells
     return { row, found: { light, upstream }, evidence: { light: byLight, upstream: byUpstream }, differs }
   })
   return new Map(lines.map((line) => [line.row, line]))
 }
 
-/** What stands before the table is kept. */
-export function writeTable(markdown: string, lines: readonly Line[]): string {
-  const before = markdown.slice(0, markdown.indexOf(HEAD))
-  const rows = lines.map(
-    ({ row, found, evidence, differs }) =>
-      `| ${[row, found.light, found.upstream, evidence.light, evidence.upstream, differs].join(' | ')} |`,
-  )
-  return `${before}${[HEAD, RULE, ...rows].join('\n')}\n`
+export function writeTable(lines: readonly Line[]): string {
+  const rows = lines.map(({ row, found, evidence, differs }) => [
+    row,
+    found.light,
+    found.upstream,
+    evidence.light,
+    evidence.upstream,
+    differs,
+  ])
+  return toTsv(HEADER, rows)
 }
 
 /** The table with one of its columns as it was seen now. The other column stays as it was written, and so does a row that was not seen. */

@@ -1,20 +1,20 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { rowsOfTsv } from '../../tsv.ts'
 import type { Difference } from './compare.ts'
 
-const table = join(import.meta.dirname, 'differences.md')
+const table = join(import.meta.dirname, 'differences.tsv')
 const COLUMNS = ['operation', 'where', 'ours', 'theirs'] as const
 
-/** The rows of differences.md. */
+/** The rows of differences.tsv. */
 export function knownDifferences(): Difference[] {
-  const rows = readFileSync(table, 'utf8')
-    .split('\n')
-    .filter((line) => line.startsWith('| '))
-  return rows.slice(1).map((row) => {
-    const cells = row.split('|').map((cell) => cell.trim())
-    const [, operation = '', where = '', ours = '', theirs = ''] = cells
-    return { operation, where, ours, theirs }
-  })
+  const rows = rowsOfTsv(readFileSync(table, 'utf8'))
+  return rows.map(([operation = '', where = '', ours = '', theirs = '']) => ({
+    operation,
+    where,
+    ours,
+    theirs,
+  }))
 }
 
 /** Whether a row matches a difference. `*` matches any text. */

@@ -1,9 +1,9 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { expect, test } from '@jest/globals'
-import { plain, table } from '../../../src/runtime/markdown-table.ts'
 import { loadChecks } from '../../../src/verify/checks/all-checks.ts'
 import { followCauses } from '../../../src/verify/checks/verdict/follow-causes.ts'
 import { runChecks } from '../../../src/verify/checks/verdict/run-checks.ts'
+import { toTsv } from '../../tsv.ts'
 import { contextOf, HEALTHY, STATES } from './three-states.ts'
 
 const CHECKS = await loadChecks()
@@ -45,15 +45,14 @@ test.each(['api', 'clock', 'disk', 'encryption', 'etcd'])('%s is undecided if it
   expect(states.get(name).unsure).toMatchObject({ undecided: true })
 })
 
-test('test/verify/checks/README.md is up to date (to update it, run this with UPDATE_TABLES=1)', () => {
+test('three-states.tsv is up to date (to update it, run this with UPDATE_TABLES=1)', () => {
   const rows = [...states].map(([name, { found, unsure }]) => {
     const verdicts = [healthy.get(name), found.get(name), unsure]
-    return [`\`${name}\``, ...verdicts.map(({ status, detail }) => `${status}: ${plain(detail)}`)]
+    return [name, ...verdicts.map(({ status, detail }) => `${status}: ${detail}`)]
   })
-  const file = new URL('README.md', import.meta.url)
-  const onDisk = readFileSync(file, 'utf8')
+  const file = new URL('three-states.tsv', import.meta.url)
   const columns = ['check', 'healthy', 'its subject is broken', 'it can’t find out']
-  const expected = `${onDisk.slice(0, onDisk.indexOf('| check |'))}${table(columns, rows)}\n`
+  const expected = toTsv(columns, rows)
   if (process.env['UPDATE_TABLES'] === '1') writeFileSync(file, expected)
   expect(readFileSync(file, 'utf8')).toBe(expected)
 })
