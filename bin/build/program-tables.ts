@@ -1,4 +1,3 @@
-import * as z from 'zod'
 import { commands } from '../../src/entry/cli/commands.ts'
 import { exitCodes } from '../../src/entry/cli/exit-codes.ts'
 import { inputGroups } from '../../src/entry/input-groups.ts'
@@ -8,7 +7,6 @@ import { distinct } from '../../src/runtime/distinct.ts'
 import { table } from '../../src/runtime/markdown-table.ts'
 import { loadChecks } from '../../src/verify/checks/all-checks.ts'
 import { loadDrills } from '../../src/verify/drills/all-drills.ts'
-import { reportSchema } from '../../src/verify/report/report.ts'
 import { inputRows } from './action-yml.ts'
 import { code, inputTable } from './readme-tables.ts'
 
@@ -41,28 +39,6 @@ export const checkTable = async (): Promise<string> =>
     ['check', 'what is true when it passes'],
     [...(await loadChecks()), ...(await loadDrills())].map(({ name, claim }) => [code(name), claim]),
   )
-
-/** Fields of ha-report.json with their types, lists and objects opened. */
-export const reportFields = (): string =>
-  table(['field', 'type', 'meaning'], fieldsOf(z.toJSONSchema(reportSchema)))
-
-type Schema = z.core.JSONSchema.JSONSchema
-
-function fieldsOf({ properties = {}, required = [] }: Schema, prefix = ''): string[][] {
-  return Object.entries(properties).flatMap(([name, property]) => {
-    const schema = property as Schema
-    const items = schema.items as Schema | undefined
-    const path = `${prefix}${name}${items ? '[]' : ''}`
-    const optional = required.includes(name) ? '' : ', optional'
-    const row = [code(path), `${typeOf(items ?? schema)}${optional}`, schema.description ?? '']
-    return items?.properties ? [row, ...fieldsOf(items, `${path}.`)] : [row]
-  })
-}
-
-const typeOf = (schema: Schema): string =>
-  (schema.enum ?? (schema.const === undefined ? undefined : [schema.const]))
-    ?.map((value) => code(String(value)))
-    .join(', ') ?? String(schema.type)
 
 /** A table for each group of inputs of the root action. Inputs without a group follow, and then what `cloud: local` changes. */
 export function groupedInputs(): string {

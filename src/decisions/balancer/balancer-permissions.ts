@@ -33,7 +33,7 @@ export const balancers: readonly Permission[] = [
     'ec2:DescribeAccountAttributes',
     'ec2:DescribeAddresses',
   ),
-  ...on(TARGET_GROUP, deploy, 'create one per port', [`${elbv2}:CreateTargetGroup`], TAGGED),
+  ...on(TARGET_GROUP, deploy, 'create a target group per port', [`${elbv2}:CreateTargetGroup`], TAGGED),
   ...on(BALANCER, deploy, 'create one listener per port', [`${elbv2}:CreateListener`], OURS_TAGGED),
   ...on(
     ANY_OF_ELB,
@@ -66,8 +66,8 @@ export const balancers: readonly Permission[] = [
     OURS,
   ),
   ...anywhere(remove, 'find deletion protection', `${elbv2}:DescribeLoadBalancerAttributes`),
-  ...on(BALANCER, remove, 'delete it with its listeners', [`${elbv2}:DeleteLoadBalancer`], OURS),
-  ...on(TARGET_GROUP, remove, 'delete them after the load balancer', [`${elbv2}:DeleteTargetGroup`], OURS),
+  ...on(BALANCER, remove, 'delete the load balancer', [`${elbv2}:DeleteLoadBalancer`], OURS),
+  ...on(TARGET_GROUP, remove, 'delete its target groups', [`${elbv2}:DeleteTargetGroup`], OURS),
   ...on(
     'iam::*:role/aws-service-role/*',
     deploy,

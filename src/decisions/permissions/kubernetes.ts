@@ -40,5 +40,5 @@ export const kubernetesResources: readonly Permission[] = [
   ...on(ec2('volume'), kubernetes, 'delete volumes of PersistentVolumeClaims', ['ec2:DeleteVolume'], OWNED),
   ...on('ssm:*::document/AWS-RunShellScript', kubernetes, ASK, ['ssm:SendCommand']),
   ...on(ec2('instance'), kubernetes, ASK, ['ssm:SendCommand'], OF_CLUSTER),
-  ...anywhere(kubernetes, 'read its answer', 'ssm:ListCommandInvocations'),
+  ...anywhere(kubernetes, 'read the server’s answer', 'ssm:ListCommandInvocations'),
 ]

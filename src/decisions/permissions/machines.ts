@@ -51,8 +51,14 @@ export const machines: readonly Permission[] = [
     OURS,
   ),
   ...on(ec2('instance'), deploy, 'launch machines', ['ec2:RunInstances'], TAGGED),
-  ...on(ec2('volume'), deploy, 'create their volumes', ['ec2:RunInstances'], TAGGED),
-  ...on(ec2('network-interface'), deploy, 'create their network interfaces', ['ec2:RunInstances'], TAGGED),
+  ...on(ec2('volume'), deploy, 'create the machines’ volumes', ['ec2:RunInstances'], TAGGED),
+  ...on(
+    ec2('network-interface'),
+    deploy,
+    'create the machines’ network interfaces',
+    ['ec2:RunInstances'],
+    TAGGED,
+  ),
   ...on(ec2('spot-instances-request'), deploy, 'request spot instances', ['ec2:RunInstances'], TAGGED),
   ...on(
     'ec2:*:*:*/*',
@@ -76,13 +82,19 @@ export const machines: readonly Permission[] = [
     ['ec2:GetConsoleOutput'],
     OURS,
   ),
-  ...on(ec2('instance'), verify, 'start it again', ['ec2:StartInstances'], OURS),
+  ...on(ec2('instance'), verify, 'start a machine after a drill', ['ec2:StartInstances'], OURS),
   ...anywhere(
     deploy,
     'find machines whose instance profile was deleted',
     'ec2:DescribeIamInstanceProfileAssociations',
   ),
-  ...on(ec2('instance'), deploy, 'give them the new one', ['ec2:ReplaceIamInstanceProfileAssociation'], OURS),
+  ...on(
+    ec2('instance'),
+    deploy,
+    'replace a deleted instance profile',
+    ['ec2:ReplaceIamInstanceProfileAssociation'],
+    OURS,
+  ),
   // A deployment replaces machines that never register.
   ...on(ec2('instance'), keepAndRemove, 'terminate machines', ['ec2:TerminateInstances'], OURS),
   ...on(

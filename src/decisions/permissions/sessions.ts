@@ -33,6 +33,6 @@ export const sessions: readonly Permission[] = [
 
 export const apiAccess: readonly Permission[] = [
   ...anywhere(access, 'find the cluster’s servers', 'ec2:DescribeInstances'),
-  ...anywhere(access, 'check which of them are online', 'ssm:DescribeInstanceInformation'),
+  ...anywhere(access, 'check which servers are online', 'ssm:DescribeInstanceInformation'),
   ...on(`ssm:*:*:parameter${OWN_PATH}*/kubeconfig`, access, 'read the kubeconfig', ['ssm:GetParameter']),
 ]

@@ -29,7 +29,7 @@ export const ownMachines: readonly Permission[] = [
     StringEquals: { 'iam:PassedToService': ['ssm.amazonaws.com'] },
   }),
   ...anywhere(own, 'an activation that admits too few is replaced', 'ssm:DeleteActivation'),
-  ...on(PARAMETER, own, 'and its script', ['ssm:DeleteParameters']),
+  ...on(PARAMETER, own, 'delete the script of a replaced activation', ['ssm:DeleteParameters']),
   ...on(
     MACHINE,
     own,
@@ -39,6 +39,6 @@ export const ownMachines: readonly Permission[] = [
   ),
   ...on(MACHINE, own, 'a machine that was reinstalled joins again', ['ssm:DeregisterManagedInstance'], OURS),
   ...on('ssm:*::document/AWS-RunShellScript', own, 'scripts run on the machines', ['ssm:SendCommand']),
-  ...on(MACHINE, own, 'on those of a cluster only', ['ssm:SendCommand'], OURS),
-  ...anywhere(own, 'how they ended', 'ssm:ListCommandInvocations'),
+  ...on(MACHINE, own, 'run scripts, only on machines of a cluster', ['ssm:SendCommand'], OURS),
+  ...anywhere(own, 'read the results of scripts', 'ssm:ListCommandInvocations'),
 ]
