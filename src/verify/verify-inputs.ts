@@ -38,7 +38,7 @@ export const verifyInputs = {
   conformance: choice(...CONFORMANCE_MODES)
     .optional()
     .describe(
-      'Which conformance tests to run. `smoke`: five tests (minutes). `quick`: all parallel tests (half an hour). `certified`: all, as the CNCF requires (hours; evicts pods). Default: `smoke`, if `profile` includes conformance.',
+      'Which conformance tests to run. `smoke`: five tests (minutes). `quick`: all but the serial, slow and disruptive tests (half an hour). `certified`: all, as the CNCF requires (hours; evicts pods). Default: `smoke`, if `profile` includes conformance.',
     ),
   'connectivity-test': choice(...CONNECTIVITY_TEST_MODES)
     .optional()
