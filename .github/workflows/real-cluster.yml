@@ -29,7 +29,7 @@ permissions: {}
 
 jobs:
   readme:
-    if: inputs.rke2 == '' || inputs.rke2 == 'stable' # the README names no version
+    if: inputs.rke2 == '' || inputs.rke2 == 'stable' # the manual names no version
     strategy:
       fail-fast: false
       matrix:

@@ -6,7 +6,7 @@ import { bootGuest, CLONE, type Guest, INTERNET } from './guest.ts'
 import { type Job, startJob } from './job.ts'
 import { allowUserNamespaces, hostState } from './programs.ts'
 
-// The README's three steps with a real RKE2, on cgroup v2 beside systemd, AppArmor and Docker. It needs a directory with releases in
+// The tutorial's three steps for an application with a real RKE2, on cgroup v2 beside systemd, AppArmor and Docker. It needs a directory with releases in
 // REAL_RKE2, and uses the first one.
 
 const releases = process.env['REAL_RKE2'] ?? ''
@@ -37,7 +37,7 @@ jest.setTimeout(3 * 3_600_000)
   })
   afterAll(() => guest.stop())
 
-  const step = story('the README’s three steps work', 3 * 3_600_000)
+  const step = story('building, loading and installing an application work', 3 * 3_600_000)
 
   step('the step gives a verified cluster with the image that Docker has built', async () => {
     expect(await job.run(`docker build -t shop:pr ${RECIPES}`)).toMatchObject({ code: 0 })

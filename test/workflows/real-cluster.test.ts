@@ -18,8 +18,8 @@ test.each([
   ['failover', 1],
   ['hardened', 2],
 ])('the job %s has the documented steps, word for word, and is red after a warning', (job, nth) => {
-  const [, steps = ''] =
-    [...(textOf('README.md') + textOf('docs/recipes.md')).matchAll(/^```yaml\n(.*?)^```/gms)][nth] ?? []
+  const pages = textOf('docs/tutorial-pull-request.md').split('## Next steps')[1] + textOf('docs/recipes.md')
+  const [, steps = ''] = [...pages.matchAll(/^```yaml\n(.*?)^```/gms)][nth] ?? []
   const ours = steps
     .replace(`${OURS}@${OURS_REF}`, () => CLUSTER)
     .replace(new RegExp(`${OURS}(/\\S+)@${OURS_REF}`), (_, path) => `$${path}`)

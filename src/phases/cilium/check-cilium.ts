@@ -6,7 +6,6 @@ import { ciliumDrift, readCiliumValues, restartCilium } from '../../platform/nod
 import { answersOf, indent } from '../../platform/nodes/node-failure.ts'
 import { redactSecrets } from '../../platform/nodes/redact-secrets.ts'
 import { UserError } from '../../runtime/errors.ts'
-import { DETAIL } from '../../runtime/events.ts'
 import { formatNames, listNames } from '../../runtime/name-ranges.ts'
 import { thisStep } from '../../runtime/next-step.ts'
 import { type AskedAgent, askAgents, awaitDatapaths, runningNodes } from './await-datapaths.ts'
@@ -42,8 +41,9 @@ export async function checkCilium(given: Context, isNew: boolean): Promise<void>
 }
 
 /** The local cloud's simulated Cilium has no agent and no Helm release to ask. */
-const reportUnknown = ({ aws, log }: Context, message: string) =>
-  aws.standIns().includes('Cilium') ? log.info(message, DETAIL) : log.warning(message)
+function reportUnknown({ aws, log }: Context, message: string): void {
+  if (!aws.standIns().includes('Cilium')) log.warning(message)
+}
 
 const findStale = (agents: readonly AskedAgent[], digest: string | undefined) =>
   formatNames(agents.flatMap((one) => (digest && one.digest && one.digest !== digest ? one.node.name : [])))

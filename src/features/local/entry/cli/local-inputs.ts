@@ -26,7 +26,7 @@ export const localInputs = {
   keep: flag
     .prefault('false')
     .describe(
-      'Keep the cluster until Ctrl-C, even if it failed, and print how to use it. Without --rke2 it runs no containers. With --rke2 and no --drills, the defaults are one server, no agents and --profile quick.',
+      'Keep the cluster until Ctrl-C, even if it failed, and print how to use it. Without --rke2 it runs no containers. With --rke2 and no --drills, the defaults are one server, no agents and --profile local.',
     ),
   internet: flag
     .optional()
