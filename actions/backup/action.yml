@@ -24,7 +24,7 @@ inputs:
     description: "Where to store backups: s3://BUCKET/FOLDER. Each cluster gets a subfolder. Default: a server’s disk."
     required: false
   backup-every:
-    description: Backup interval, such as 6h, or 1d for midnight UTC. 0s turns it off. Requires `backup-to`.
+    description: Backup interval, such as 6h, or 1d for midnight UTC. 0s ends scheduled backups. Requires `backup-to`.
     required: false
   backup-keep:
     description: "Number of backups to keep in S3. Older ones are deleted once a new backup is verified. Default: 14."

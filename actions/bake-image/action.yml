@@ -27,7 +27,7 @@ inputs:
     description: "VPC to use. Default: the VPC of `subnet-ids`, or the region’s default VPC."
     required: false
   subnet-ids:
-    description: "Subnets to use, one per zone. Default: either public subnets, or private ones that can reach AWS."
+    description: "Subnets to use, one per zone. Default: the VPC’s private or public subnets, whichever reach AWS from more zones."
     required: false
   security-group-ids:
     description: Up to four extra security groups for all machines.
@@ -45,7 +45,7 @@ inputs:
     description: Up to 35 tags for all resources, as key=value.
     required: false
   instance-profile:
-    description: "Existing instance profile for all nodes. Default: new ones for servers and for agents."
+    description: "Existing instance profile for all nodes. Default: new profiles for servers and agents."
     required: false
   permissions-boundary:
     description: Permissions boundary for the nodes’ IAM roles.
@@ -64,14 +64,14 @@ inputs:
     description: "URL of RKE2’s release channels. Default: https://update.rke2.io/v1-release/channels."
     required: false
   artifact-url:
-    description: "URL under which nodes download RKE2, as <version>/<file>. Default: https://github.com/rancher/rke2/releases/download."
+    description: "Base URL from which nodes download RKE2, as <version>/<file>. Default: https://github.com/rancher/rke2/releases/download."
     required: false
   instance-type:
     description: Instance types for the temporary machine, in order of preference. They determine the image’s architecture.
     required: false
     default: t3.large
   image-ttl:
-    description: Lifetime of the image, at least 1d. Afterwards, a sweep deletes it and its snapshots once no machine uses it.
+    description: Lifetime of the image, at least 1d. Once the image is expired and unused, a sweep deletes it and its snapshots.
     required: false
     default: 30d
   import:

@@ -13,7 +13,7 @@ inputs:
     description: "AWS region. Default: AWS_REGION."
     required: false
   config:
-    description: Settings as YAML or a file path, with input names as keys. Inputs that you set override it.
+    description: Settings as YAML or a file path, with input names as keys. Inputs override these settings.
     required: false
   topology:
     description: "Preset for `machines`, `balancer`, `mesh` and `network`. `cloud`: EC2 behind a network load balancer. `datacenter`: your own machines behind nginx. `edge`: your own machines, connected by Tailscale. Default: cloud."
@@ -46,10 +46,10 @@ inputs:
     description: "CIDR range for services. Default: 10.43.0.0/16."
     required: false
   artifact-url:
-    description: "URL under which nodes download RKE2, as <version>/<file>. Default: https://github.com/rancher/rke2/releases/download."
+    description: "Base URL from which nodes download RKE2, as <version>/<file>. Default: https://github.com/rancher/rke2/releases/download."
     required: false
   server-taints:
-    description: "Taints for servers, as key=value:Effect, or `none`. Ignored without agents. RKE2’s install Jobs must tolerate them. Default: CriticalAddonsOnly=true:NoExecute."
+    description: "Taints for servers, as key=value:Effect, or `none`. RKE2’s install Jobs must tolerate these taints. Ignored without agents, except in an isolated restore. Default: CriticalAddonsOnly=true:NoExecute."
     required: false
   server-labels:
     description: Labels for servers, as key=value.
@@ -82,7 +82,7 @@ inputs:
     description: "Enable Cilium’s Hubble, with relay and UI. Default: true."
     required: false
   wireguard:
-    description: "Encrypt pod traffic with WireGuard. Default: `true`, unless Tailscale encrypts it."
+    description: "Encrypt pod traffic with WireGuard. Default: `true`, or `false` with `mesh: tailscale`."
     required: false
   cilium-values:
     description: Helm values or a HelmChartConfig for rke2-cilium, as YAML or a file path.

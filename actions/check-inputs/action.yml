@@ -11,7 +11,7 @@ inputs:
     required: false
     default: all
   profile:
-    description: "Which checks `all` stands for. `standard`: all except cis and connectivity-test. `local`: also omits conformance. `quick`: omits every test that starts pods. `full`: adds to `standard` every possible drill except lose-quorum, and cis on a hardened cluster. Named checks always run. Default: standard."
+    description: "Which checks `all` includes. `standard`: all except cis and connectivity-test. `local`: also omits conformance. `quick`: omits every test that starts pods. `full`: `standard`, plus every possible drill except lose-quorum, plus cis on a hardened cluster. Checks named in `checks` run with any profile. Default: standard."
     required: false
   conformance:
     description: "Which conformance tests to run. `smoke`: five tests (minutes). `quick`: all but the serial, slow and disruptive tests (half an hour). `certified`: all, as the CNCF requires (hours; evicts pods). Default: `smoke`, if `profile` includes conformance."
@@ -66,7 +66,7 @@ outputs:
   logs-of:
     description: The value of `logs-of` in `config`.
   deadline:
-    description: When the job’s verification and command must end, so that time is left for a diagnosis. In UTC.
+    description: When, in UTC, the job’s verification and command must end, to leave time for a diagnosis.
   failure:
     description: "If the step fails: the action’s name and the cause in one line, for a commit status."
 runs:

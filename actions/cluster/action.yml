@@ -7,7 +7,7 @@ branding:
   color: blue
 inputs:
   cloud:
-    description: "Where the cluster runs: on `aws`, or with `local` on this runner until the job ends. `local` requires Linux and sudo, and defaults to one server. Default: `aws`, unless an earlier step chose `local`."
+    description: "Where the cluster runs: `aws`, or `local` for this runner until the job ends. `local` requires Linux and sudo, and defaults to one server. Default: `aws`, unless an earlier step chose `local`."
     required: false
   cluster-name:
     description: Name of the cluster. Without it, the root action and provision-nodes create a temporary cluster, which the job’s later steps use.
@@ -16,10 +16,10 @@ inputs:
     description: "AWS region. Default: AWS_REGION."
     required: false
   config:
-    description: Settings as YAML or a file path, with input names as keys. Inputs that you set override it.
+    description: Settings as YAML or a file path, with input names as keys. Inputs override these settings.
     required: false
   from:
-    description: Name of a saved cluster to copy into a new VPC, with its settings, applications and data. All copies share its keys.
+    description: Name of a saved cluster to copy into a new VPC, with its settings, applications and data. All copies share the original’s certificate authorities, token and Secrets.
     required: false
   topology:
     description: "Preset for `machines`, `balancer`, `mesh` and `network`. `cloud`: EC2 behind a network load balancer. `datacenter`: your own machines behind nginx. `edge`: your own machines, connected by Tailscale. Default: cloud."
@@ -31,13 +31,13 @@ inputs:
     description: "Whether to `refuse` or `warn` if your own machine is too small. Servers need 4 cores, 8 GB of memory and 50 GB of disk; agents need 2, 4 and 20. Default: refuse."
     required: false
   machine-network:
-    description: "IPv4 range for traffic between your own machines. Default: the network of each machine’s default route."
+    description: "IPv4 range for traffic between your own machines. With `mesh: tailscale`, nodes use their tailnet addresses instead. Default: the network of each machine’s default route."
     required: false
   mesh:
     description: "How your own machines connect: directly (`none`) or through `tailscale`. Default: `none`, or `tailscale` with `topology: edge`."
     required: false
   tailscale-key:
-    description: Name of the SSM parameter with a reusable, tagged Tailscale auth key. Machines already in your tailnet need none. See docs/own-machines.md.
+    description: Name of the SSM parameter with a reusable, tagged Tailscale auth key. Not needed for machines already in your tailnet. See docs/own-machines.md.
     required: false
   tailscale-server:
     description: URL of your own Tailscale control server, such as Headscale.
@@ -61,16 +61,16 @@ inputs:
     description: Groups of agents with different settings, as a YAML list. Replaces `agents`. A group has `name` and `count`, and optionally `instance-type`, `architecture`, `capacity-type`, `image`, `labels`, `taints` and `node-setup`.
     required: false
   node-setup:
-    description: Script or script file to run as root on each node before RKE2 first starts. At most 16 KiB; `none` removes it. Don’t include secrets, because Systems Manager keeps commands for 30 days.
+    description: Script or script file to run as root on each node before RKE2 first starts. At most 16 KiB; `none` removes an earlier script. Don’t include secrets, because Systems Manager keeps commands for 30 days.
     required: false
   volume-size:
-    description: "Root volume size in GiB, at least that of the image. Volumes are gp3, encrypted, and deleted with the node. Default: 30."
+    description: "Root volume size in GiB, at least the image’s size. Volumes are gp3, encrypted, and deleted with the node. Default: 30."
     required: false
   image:
     description: "Operating system: `ubuntu-24.04`, `ubuntu-22.04`, `amazon-linux-2023`, or the id of an AMI with the SSM agent. Default: ubuntu-24.04."
     required: false
   baked-image:
-    description: "Use a matching AMI from bake-image, if one exists. Ignored if `image` is an AMI id. Default: true."
+    description: "Use an AMI from bake-image, if one matches `image`, the architecture and the RKE2 version. Ignored if `image` is an AMI id. Default: true."
     required: false
   images:
     description: "Container images to load into every node: names in Docker or Podman (shop:pr), or archives (app.tar)."
@@ -79,19 +79,19 @@ inputs:
     description: "Your own bucket for transferring images: s3://BUCKET/FOLDER. Default: one that is deleted with the cluster."
     required: false
   teardown:
-    description: "When to delete the cluster at the end of the job: `always`, `never` or `on-failure`. A timeout or cancellation counts as a failure, a continue-on-error step doesn’t. `on-failure` never deletes a cluster that worked before. Default: `always` without `cluster-name`, otherwise `never`."
+    description: "When to delete the cluster at the end of the job: `always`, `never` or `on-failure`. Timeouts and cancellations count as failures, but continue-on-error steps don’t. `on-failure` never deletes a cluster that worked before this run. Default: `always` without `cluster-name`, otherwise `never`."
     required: false
   ttl:
-    description: "Lifetime of the cluster, counted from the last run that sets it. Then EC2 machines terminate and lose their disks, and a sweep deletes the rest. On your own machines, the sweep erases RKE2 and its data. Default: 4h."
+    description: "Lifetime of the cluster, counted from the last run that sets it. At expiry, EC2 machines terminate and lose their disks, and a sweep deletes the rest. On your own machines, the sweep erases RKE2 and its data. Default: 4h."
     required: false
   protect:
-    description: "Protect the cluster and its disks from expiry and deletion, until a run sets `false`. Requires `cluster-name`. Default: unchanged, or `false` for a new cluster."
+    description: "Protect the cluster and its disks from expiry and deletion, until a run sets `false`. Requires `cluster-name`. A pull request’s cluster still has an age limit. Default: unchanged, or `false` for a new cluster."
     required: false
   hold-on-failure:
     description: If the step fails, keep the cluster at least this long for debugging. With `teardown`, this also applies if a later step fails. It doesn’t apply to a cancelled job.
     required: false
   logs-of:
-    description: Namespaces whose pod logs are printed after a failure, or saved by logs and diagnose. "*", in quotes, means all. Anyone who can see the run can read them, and only obvious secrets are masked.
+    description: Namespaces whose pod logs are printed after a failure, or saved by logs and diagnose. "*", in quotes, means all. Anyone who can see the run can read the logs, and only obvious secrets are masked.
     required: false
   on-busy:
     description: "Whether to `fail` or `wait` (up to `timeout`) if another run is using the cluster. Default: fail."
@@ -106,7 +106,7 @@ inputs:
     description: "Load balancer for the API. `nlb`: AWS’s network load balancer. `nginx`: two of your own machines. `none`: clients use one server. Default: `nlb` on EC2, `nginx` with `topology: datacenter`, otherwise `none`."
     required: false
   balancer-address:
-    description: "The API’s address on the nginx balancer: a free IPv4 address in the two machines’ network."
+    description: "The API’s address: a free IPv4 address in the network of the two nginx machines."
     required: false
   balancer-timeout:
     description: "Idle timeout of the nginx balancer, at least 10m. Default: 1h."
@@ -115,7 +115,7 @@ inputs:
     description: "Whether the load balancer is `internal` or `internet-facing`. Default: internal."
     required: false
   allowed-cidrs:
-    description: CIDR ranges outside the VPC that may reach the load balancer on ports 6443 and 9345, or without one, the servers on 6443. `runner` means this machine’s public address.
+    description: CIDR ranges outside the VPC that may reach the load balancer on ports 6443 and 9345. Without a load balancer, they may reach the servers on 6443. `runner` means this machine’s public address.
     required: false
   expose:
     description: TCP ports that the load balancer forwards to your applications. 80 and 443 go to the ingress controller, others to a hostPort or NodePort.
@@ -133,7 +133,7 @@ inputs:
     description: "VPC to use. Default: the VPC of `subnet-ids`, or the region’s default VPC."
     required: false
   subnet-ids:
-    description: "Subnets to use, one per zone. Default: either public subnets, or private ones that can reach AWS."
+    description: "Subnets to use, one per zone. Default: the VPC’s private or public subnets, whichever reach AWS from more zones."
     required: false
   security-group-ids:
     description: Up to four extra security groups for all machines.
@@ -151,13 +151,13 @@ inputs:
     description: "Create the VPC endpoints that subnets without internet access need. They are deleted with the cluster. Default: false."
     required: false
   min-zones:
-    description: "Minimum number of zones to spread the servers over. Below 3, a zone outage can stop the cluster. Default: 3."
+    description: "Minimum number of zones for the servers, if there are several. Below 3, a zone outage can stop the cluster. Default: 3."
     required: false
   network:
     description: "Preset for the timeouts of etcd and Kubernetes. `lan`: RKE2’s defaults. `wan`: for several sites. `edge`: nodes may be offline for a minute. Default: `lan`, or `edge` with `topology: edge`."
     required: false
   health-check:
-    description: "The load balancer’s health check. `fast`: HTTPS every 10 s. `classic`: TCP every 30 s. Default: fast."
+    description: "The load balancer’s health check. `fast`: every 10 s, over HTTPS if the API’s TLS settings allow it. `classic`: TCP every 30 s. Default: fast."
     required: false
   cluster-cidr:
     description: "CIDR range for pods. Each node gets a /24, so a /16 fits 256 nodes. Default: 10.42.0.0/16."
@@ -169,7 +169,7 @@ inputs:
     description: Up to 35 tags for all resources, as key=value.
     required: false
   instance-profile:
-    description: "Existing instance profile for all nodes. Default: new ones for servers and for agents."
+    description: "Existing instance profile for all nodes. Default: new profiles for servers and agents."
     required: false
   permissions-boundary:
     description: Permissions boundary for the nodes’ IAM roles.
@@ -190,10 +190,10 @@ inputs:
     description: "URL of RKE2’s release channels. Default: https://update.rke2.io/v1-release/channels."
     required: false
   artifact-url:
-    description: "URL under which nodes download RKE2, as <version>/<file>. Default: https://github.com/rancher/rke2/releases/download."
+    description: "Base URL from which nodes download RKE2, as <version>/<file>. Default: https://github.com/rancher/rke2/releases/download."
     required: false
   server-taints:
-    description: "Taints for servers, as key=value:Effect, or `none`. Ignored without agents. RKE2’s install Jobs must tolerate them. Default: CriticalAddonsOnly=true:NoExecute."
+    description: "Taints for servers, as key=value:Effect, or `none`. RKE2’s install Jobs must tolerate these taints. Ignored without agents, except in an isolated restore. Default: CriticalAddonsOnly=true:NoExecute."
     required: false
   server-labels:
     description: Labels for servers, as key=value.
@@ -238,7 +238,7 @@ inputs:
     description: "Enable Cilium’s Hubble, with relay and UI. Default: true."
     required: false
   wireguard:
-    description: "Encrypt pod traffic with WireGuard. Default: `true`, unless Tailscale encrypts it."
+    description: "Encrypt pod traffic with WireGuard. Default: `true`, or `false` with `mesh: tailscale`."
     required: false
   cilium-values:
     description: Helm values or a HelmChartConfig for rke2-cilium, as YAML or a file path.
@@ -247,19 +247,19 @@ inputs:
     description: "Where to store backups: s3://BUCKET/FOLDER. Each cluster gets a subfolder. Default: a server’s disk."
     required: false
   backup-every:
-    description: Backup interval, such as 6h, or 1d for midnight UTC. 0s turns it off. Requires `backup-to`.
+    description: Backup interval, such as 6h, or 1d for midnight UTC. 0s ends scheduled backups. Requires `backup-to`.
     required: false
   backup-keep:
     description: "Number of backups to keep in S3. Older ones are deleted once a new backup is verified. Default: 14."
     required: false
   restore-from:
-    description: "Create the cluster from an etcd snapshot: a file, s3://BUCKET/KEY, or the newest in an S3 folder."
+    description: "Create the cluster from an etcd snapshot: a file, s3://BUCKET/KEY, or an S3 folder, whose newest snapshot is used."
     required: false
   restore-token-file:
-    description: File with the original cluster’s token (/var/lib/rancher/rke2/server/token). Not needed for rke2-action’s backups.
+    description: File with the original cluster’s token (/var/lib/rancher/rke2/server/token). rke2-action’s own backups need it only if their key is missing from Parameter Store.
     required: false
   restore-max-age:
-    description: Refuse to restore an older snapshot, so that a nightly test notices when backups stop.
+    description: Refuse to restore a snapshot older than this, so that a nightly test notices when backups stop.
     required: false
   isolate:
     description: "Restore without agents, into a VPC with no outbound access. With `false`, workloads start with the original cluster’s credentials. Default: `true`."
@@ -273,7 +273,7 @@ inputs:
     required: false
     default: all
   profile:
-    description: "Which checks `all` stands for. `standard`: all except cis and connectivity-test. `local`: also omits conformance. `quick`: omits every test that starts pods. `full`: adds to `standard` every possible drill except lose-quorum, and cis on a hardened cluster. Named checks always run. Default: standard."
+    description: "Which checks `all` includes. `standard`: all except cis and connectivity-test. `local`: also omits conformance. `quick`: omits every test that starts pods. `full`: `standard`, plus every possible drill except lose-quorum, plus cis on a hardened cluster. Checks named in `checks` run with any profile. Default: standard."
     required: false
   conformance:
     description: "Which conformance tests to run. `smoke`: five tests (minutes). `quick`: all but the serial, slow and disruptive tests (half an hour). `certified`: all, as the CNCF requires (hours; evicts pods). Default: `smoke`, if `profile` includes conformance."
@@ -344,15 +344,15 @@ outputs:
   expires-at:
     description: When the cluster expires, such as 2026-11-21T19:00:00Z. The year is 9999 if it is protected.
   cost-estimate-usd:
-    description: The cluster’s list price until `expires-at`, or for a month if it is protected. Traffic is not included. Empty if prices can’t be read.
+    description: The cluster’s cost at list prices until `expires-at`, or per month if it is protected. Traffic is not included. Empty if prices can’t be read.
   kubeconfig-path:
     description: Path of the admin kubeconfig, readable in this job only.
   verdict:
     description: "`pass` or `fail`, or `pending` with `wait-for: nodes`."
   skipped-gates:
-    description: Which of quorum, conformance and connectivity were not fully tested, separated by commas.
+    description: Which of the three main tests (quorum, conformance, connectivity) did not run in full, separated by commas.
   caveats:
-    description: "What limits a `pass`: checks that were left out, and warnings about availability. Empty if there are none."
+    description: "Caveats to a `pass`: omitted checks, and warnings about availability. Empty if there are none."
   report-path:
     description: Path of the JSON report.
   html-path:

@@ -13,7 +13,7 @@ inputs:
     description: "AWS region. Default: AWS_REGION."
     required: false
   config:
-    description: Settings as YAML or a file path, with input names as keys. Inputs that you set override it.
+    description: Settings as YAML or a file path, with input names as keys. Inputs override these settings.
     required: false
   servers:
     description: "Number of servers (control plane and etcd): 1, 3, 5 or 7. Default: 3, or 1 with `topology: edge`."
@@ -34,7 +34,7 @@ inputs:
     description: "Enable Cilium’s Hubble, with relay and UI. Default: true."
     required: false
   wireguard:
-    description: "Encrypt pod traffic with WireGuard. Default: `true`, unless Tailscale encrypts it."
+    description: "Encrypt pod traffic with WireGuard. Default: `true`, or `false` with `mesh: tailscale`."
     required: false
   cilium-values:
     description: Helm values or a HelmChartConfig for rke2-cilium, as YAML or a file path.
@@ -47,7 +47,7 @@ outputs:
   expires-at:
     description: When the cluster expires, such as 2026-11-21T19:00:00Z. The year is 9999 if it is protected.
   kubeconfig-path:
-    description: "Path of the admin kubeconfig. It is set, along with KUBECONFIG, only with `cloud: local`, or if a step of this job had `api-access` in `config`."
+    description: "Path of the admin kubeconfig. This output and KUBECONFIG are set only with `cloud: local`, or if a step of this job had `api-access` in `config`."
   failure:
     description: "If the step fails: the action’s name and the cause in one line, for a commit status."
 runs:

@@ -13,7 +13,7 @@ inputs:
     description: "AWS region. Default: AWS_REGION."
     required: false
   config:
-    description: Settings as YAML or a file path, with input names as keys. Inputs that you set override it.
+    description: Settings as YAML or a file path, with input names as keys. Inputs override these settings.
     required: false
   topology:
     description: "Preset for `machines`, `balancer`, `mesh` and `network`. `cloud`: EC2 behind a network load balancer. `datacenter`: your own machines behind nginx. `edge`: your own machines, connected by Tailscale. Default: cloud."
@@ -25,7 +25,7 @@ inputs:
     description: "How your own machines connect: directly (`none`) or through `tailscale`. Default: `none`, or `tailscale` with `topology: edge`."
     required: false
   tailscale-key:
-    description: Name of the SSM parameter with a reusable, tagged Tailscale auth key. Machines already in your tailnet need none. See docs/own-machines.md.
+    description: Name of the SSM parameter with a reusable, tagged Tailscale auth key. Not needed for machines already in your tailnet. See docs/own-machines.md.
     required: false
   servers:
     description: "Number of servers (control plane and etcd): 1, 3, 5 or 7. Default: 3, or 1 with `topology: edge`."
@@ -34,7 +34,7 @@ inputs:
     description: "Number of agents (workers), 0 to 1000. Default: 3, or 2 with `topology: edge`."
     required: false
   ttl:
-    description: "Lifetime of the cluster, counted from the last run that sets it. Then EC2 machines terminate and lose their disks, and a sweep deletes the rest. On your own machines, the sweep erases RKE2 and its data. Default: 4h."
+    description: "Lifetime of the cluster, counted from the last run that sets it. At expiry, EC2 machines terminate and lose their disks, and a sweep deletes the rest. On your own machines, the sweep erases RKE2 and its data. Default: 4h."
     required: false
   hold-on-failure:
     description: If the step fails, keep the cluster at least this long for debugging. With `teardown`, this also applies if a later step fails. It doesn’t apply to a cancelled job.

@@ -13,7 +13,7 @@ inputs:
     description: "AWS region. Default: AWS_REGION."
     required: false
   config:
-    description: Settings as YAML or a file path, with input names as keys. Inputs that you set override it.
+    description: Settings as YAML or a file path, with input names as keys. Inputs override these settings.
     required: false
   node-groups:
     description: Groups of agents with different settings, as a YAML list. Replaces `agents`. A group has `name` and `count`, and optionally `instance-type`, `architecture`, `capacity-type`, `image`, `labels`, `taints` and `node-setup`.
@@ -28,7 +28,7 @@ inputs:
     description: "Time limit for each wait, such as for nodes to join. It doesn’t limit the whole run. Default: 20m."
     required: false
   artifact-url:
-    description: "URL under which nodes download RKE2, as <version>/<file>. Default: https://github.com/rancher/rke2/releases/download."
+    description: "Base URL from which nodes download RKE2, as <version>/<file>. Default: https://github.com/rancher/rke2/releases/download."
     required: false
   agent-labels:
     description: Labels for agents, as key=value.

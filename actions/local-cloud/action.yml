@@ -11,7 +11,7 @@ inputs:
     required: false
     default: "20"
   rke2:
-    description: "The real RKE2 release to run, which workloads need: a channel (`stable`, `v1.35`), a version, a release URL, or a directory with the tarball, images and checksums in `<version>/`. Requires sudo, and 1.6 GiB of memory per server and 0.7 GiB per agent. Default: a simulation that runs no containers."
+    description: "The real RKE2 release to run: a channel (`stable`, `v1.35`), a version, a release URL, or a directory with the tarball, images and checksums in `<version>/`. Requires sudo, and 1.6 GiB of memory per server and 0.7 GiB per agent. Default: a simulation that runs no containers."
     required: false
   channel-url:
     description: "URL of the release channels for `rke2`. Default: update.rke2.io."
@@ -29,7 +29,7 @@ inputs:
     description: "Path of an IAM policy to enforce, such as policies/deploy.json. Default: all calls are allowed."
     required: false
   account:
-    description: "`established` or `new`. A new AWS account refuses load balancers, most instance types, and the first launches."
+    description: "Which AWS account to simulate: `established` or `new`. A new account refuses load balancers, most instance types, and the first launches."
     required: false
     default: established
   control-plane:
@@ -37,7 +37,7 @@ inputs:
     required: false
     default: auto
   topology:
-    description: "What to simulate besides EC2. `cloud`: nothing. `datacenter`: own machines behind real nginx and keepalived, downloaded if missing. `edge`: a tailnet, with real Tailscale if it was built, otherwise a plain tunnel. Default: cloud."
+    description: "What to simulate besides EC2. `cloud`: nothing. `datacenter`: your own machines behind real nginx and keepalived, downloaded if missing. `edge`: a tailnet, with real Tailscale if it was built, otherwise a plain tunnel. Default: cloud."
     required: false
 outputs:
   endpoint:
@@ -45,7 +45,7 @@ outputs:
   channel-url:
     description: Pass this as `channel-url` to the step that creates the cluster.
   artifact-url:
-    description: Pass this as `artifact-url` to the same step.
+    description: Pass this as `artifact-url` to the step that creates the cluster.
 runs:
   using: node24
   main: ../../dist/local-cloud/action/index.js

@@ -13,11 +13,11 @@ inputs:
     description: "AWS region. Default: AWS_REGION."
     required: false
   logs-of:
-    description: Namespaces whose pod logs are printed after a failure, or saved by logs and diagnose. "*", in quotes, means all. Anyone who can see the run can read them, and only obvious secrets are masked.
+    description: Namespaces whose pod logs are printed after a failure, or saved by logs and diagnose. "*", in quotes, means all. Anyone who can see the run can read the logs, and only obvious secrets are masked.
     required: false
     default: ""
   cloud:
-    description: "`aws` or `local`. The step fails if the job uses the other. Default: the job’s cloud."
+    description: "`aws` or `local`. The step fails if the job uses the other cloud. Default: the job’s cloud."
     required: false
 outputs:
   directory:

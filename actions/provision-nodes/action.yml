@@ -7,7 +7,7 @@ branding:
   color: blue
 inputs:
   cloud:
-    description: "Where the cluster runs: on `aws`, or with `local` on this runner until the job ends. `local` requires Linux and sudo, and defaults to one server. Default: `aws`, unless an earlier step chose `local`."
+    description: "Where the cluster runs: `aws`, or `local` for this runner until the job ends. `local` requires Linux and sudo, and defaults to one server. Default: `aws`, unless an earlier step chose `local`."
     required: false
   cluster-name:
     description: Name of the cluster. Without it, the root action and provision-nodes create a temporary cluster, which the job’s later steps use.
@@ -16,7 +16,7 @@ inputs:
     description: "AWS region. Default: AWS_REGION."
     required: false
   config:
-    description: Settings as YAML or a file path, with input names as keys. Inputs that you set override it.
+    description: Settings as YAML or a file path, with input names as keys. Inputs override these settings.
     required: false
   topology:
     description: "Preset for `machines`, `balancer`, `mesh` and `network`. `cloud`: EC2 behind a network load balancer. `datacenter`: your own machines behind nginx. `edge`: your own machines, connected by Tailscale. Default: cloud."
@@ -28,13 +28,13 @@ inputs:
     description: "Whether to `refuse` or `warn` if your own machine is too small. Servers need 4 cores, 8 GB of memory and 50 GB of disk; agents need 2, 4 and 20. Default: refuse."
     required: false
   machine-network:
-    description: "IPv4 range for traffic between your own machines. Default: the network of each machine’s default route."
+    description: "IPv4 range for traffic between your own machines. With `mesh: tailscale`, nodes use their tailnet addresses instead. Default: the network of each machine’s default route."
     required: false
   mesh:
     description: "How your own machines connect: directly (`none`) or through `tailscale`. Default: `none`, or `tailscale` with `topology: edge`."
     required: false
   tailscale-key:
-    description: Name of the SSM parameter with a reusable, tagged Tailscale auth key. Machines already in your tailnet need none. See docs/own-machines.md.
+    description: Name of the SSM parameter with a reusable, tagged Tailscale auth key. Not needed for machines already in your tailnet. See docs/own-machines.md.
     required: false
   tailscale-server:
     description: URL of your own Tailscale control server, such as Headscale.
@@ -58,28 +58,28 @@ inputs:
     description: Groups of agents with different settings, as a YAML list. Replaces `agents`. A group has `name` and `count`, and optionally `instance-type`, `architecture`, `capacity-type`, `image`, `labels`, `taints` and `node-setup`.
     required: false
   node-setup:
-    description: Script or script file to run as root on each node before RKE2 first starts. At most 16 KiB; `none` removes it. Don’t include secrets, because Systems Manager keeps commands for 30 days.
+    description: Script or script file to run as root on each node before RKE2 first starts. At most 16 KiB; `none` removes an earlier script. Don’t include secrets, because Systems Manager keeps commands for 30 days.
     required: false
   volume-size:
-    description: "Root volume size in GiB, at least that of the image. Volumes are gp3, encrypted, and deleted with the node. Default: 30."
+    description: "Root volume size in GiB, at least the image’s size. Volumes are gp3, encrypted, and deleted with the node. Default: 30."
     required: false
   image:
     description: "Operating system: `ubuntu-24.04`, `ubuntu-22.04`, `amazon-linux-2023`, or the id of an AMI with the SSM agent. Default: ubuntu-24.04."
     required: false
   baked-image:
-    description: "Use a matching AMI from bake-image, if one exists. Ignored if `image` is an AMI id. Default: true."
+    description: "Use an AMI from bake-image, if one matches `image`, the architecture and the RKE2 version. Ignored if `image` is an AMI id. Default: true."
     required: false
   ttl:
-    description: "Lifetime of the cluster, counted from the last run that sets it. Then EC2 machines terminate and lose their disks, and a sweep deletes the rest. On your own machines, the sweep erases RKE2 and its data. Default: 4h."
+    description: "Lifetime of the cluster, counted from the last run that sets it. At expiry, EC2 machines terminate and lose their disks, and a sweep deletes the rest. On your own machines, the sweep erases RKE2 and its data. Default: 4h."
     required: false
   protect:
-    description: "Protect the cluster and its disks from expiry and deletion, until a run sets `false`. Requires `cluster-name`. Default: unchanged, or `false` for a new cluster."
+    description: "Protect the cluster and its disks from expiry and deletion, until a run sets `false`. Requires `cluster-name`. A pull request’s cluster still has an age limit. Default: unchanged, or `false` for a new cluster."
     required: false
   hold-on-failure:
     description: If the step fails, keep the cluster at least this long for debugging. With `teardown`, this also applies if a later step fails. It doesn’t apply to a cancelled job.
     required: false
   logs-of:
-    description: Namespaces whose pod logs are printed after a failure, or saved by logs and diagnose. "*", in quotes, means all. Anyone who can see the run can read them, and only obvious secrets are masked.
+    description: Namespaces whose pod logs are printed after a failure, or saved by logs and diagnose. "*", in quotes, means all. Anyone who can see the run can read the logs, and only obvious secrets are masked.
     required: false
   on-busy:
     description: "Whether to `fail` or `wait` (up to `timeout`) if another run is using the cluster. Default: fail."
@@ -91,7 +91,7 @@ inputs:
     description: "Load balancer for the API. `nlb`: AWS’s network load balancer. `nginx`: two of your own machines. `none`: clients use one server. Default: `nlb` on EC2, `nginx` with `topology: datacenter`, otherwise `none`."
     required: false
   balancer-address:
-    description: "The API’s address on the nginx balancer: a free IPv4 address in the two machines’ network."
+    description: "The API’s address: a free IPv4 address in the network of the two nginx machines."
     required: false
   balancer-timeout:
     description: "Idle timeout of the nginx balancer, at least 10m. Default: 1h."
@@ -100,7 +100,7 @@ inputs:
     description: "Whether the load balancer is `internal` or `internet-facing`. Default: internal."
     required: false
   allowed-cidrs:
-    description: CIDR ranges outside the VPC that may reach the load balancer on ports 6443 and 9345, or without one, the servers on 6443. `runner` means this machine’s public address.
+    description: CIDR ranges outside the VPC that may reach the load balancer on ports 6443 and 9345. Without a load balancer, they may reach the servers on 6443. `runner` means this machine’s public address.
     required: false
   expose:
     description: TCP ports that the load balancer forwards to your applications. 80 and 443 go to the ingress controller, others to a hostPort or NodePort.
@@ -115,7 +115,7 @@ inputs:
     description: "VPC to use. Default: the VPC of `subnet-ids`, or the region’s default VPC."
     required: false
   subnet-ids:
-    description: "Subnets to use, one per zone. Default: either public subnets, or private ones that can reach AWS."
+    description: "Subnets to use, one per zone. Default: the VPC’s private or public subnets, whichever reach AWS from more zones."
     required: false
   security-group-ids:
     description: Up to four extra security groups for all machines.
@@ -133,10 +133,10 @@ inputs:
     description: "Create the VPC endpoints that subnets without internet access need. They are deleted with the cluster. Default: false."
     required: false
   min-zones:
-    description: "Minimum number of zones to spread the servers over. Below 3, a zone outage can stop the cluster. Default: 3."
+    description: "Minimum number of zones for the servers, if there are several. Below 3, a zone outage can stop the cluster. Default: 3."
     required: false
   health-check:
-    description: "The load balancer’s health check. `fast`: HTTPS every 10 s. `classic`: TCP every 30 s. Default: fast."
+    description: "The load balancer’s health check. `fast`: every 10 s, over HTTPS if the API’s TLS settings allow it. `classic`: TCP every 30 s. Default: fast."
     required: false
   cluster-cidr:
     description: "CIDR range for pods. Each node gets a /24, so a /16 fits 256 nodes. Default: 10.42.0.0/16."
@@ -148,7 +148,7 @@ inputs:
     description: Up to 35 tags for all resources, as key=value.
     required: false
   instance-profile:
-    description: "Existing instance profile for all nodes. Default: new ones for servers and for agents."
+    description: "Existing instance profile for all nodes. Default: new profiles for servers and agents."
     required: false
   permissions-boundary:
     description: Permissions boundary for the nodes’ IAM roles.
@@ -169,7 +169,7 @@ inputs:
     description: "URL of RKE2’s release channels. Default: https://update.rke2.io/v1-release/channels."
     required: false
   artifact-url:
-    description: "URL under which nodes download RKE2, as <version>/<file>. Default: https://github.com/rancher/rke2/releases/download."
+    description: "Base URL from which nodes download RKE2, as <version>/<file>. Default: https://github.com/rancher/rke2/releases/download."
     required: false
   registries:
     description: RKE2’s registries.yaml, with mirrors and passwords, as YAML or a file path.
@@ -184,10 +184,10 @@ inputs:
     description: "Enable Cilium’s Hubble, with relay and UI. Default: true."
     required: false
   wireguard:
-    description: "Encrypt pod traffic with WireGuard. Default: `true`, unless Tailscale encrypts it."
+    description: "Encrypt pod traffic with WireGuard. Default: `true`, or `false` with `mesh: tailscale`."
     required: false
   teardown:
-    description: "When to delete the cluster at the end of the job: `always`, `never`, `on-failure`, or `config` to use that file’s value. A named cluster follows the file only on request, because its next phases may run in other jobs. Default: `never` with `cluster-name`, otherwise the value in `config`, or `always`."
+    description: "When to delete the cluster at the end of the job: `always`, `never`, `on-failure`, or `config` to use the value in `config`. A named cluster otherwise ignores that value, because its later phases may run in other jobs. Default: `never` with `cluster-name`, otherwise the value in `config`, or `always`."
     required: false
   job-status:
     description: Don’t set this. GitHub fills it in, so that a failed job can be explained.
@@ -203,7 +203,7 @@ outputs:
   expires-at:
     description: When the cluster expires, such as 2026-11-21T19:00:00Z. The year is 9999 if it is protected.
   cost-estimate-usd:
-    description: The cluster’s list price until `expires-at`, or for a month if it is protected. Traffic is not included. Empty if prices can’t be read.
+    description: The cluster’s cost at list prices until `expires-at`, or per month if it is protected. Traffic is not included. Empty if prices can’t be read.
   failure:
     description: "If the step fails: the action’s name and the cause in one line, for a commit status."
 runs:

@@ -13,7 +13,7 @@ inputs:
     description: "AWS region. Default: AWS_REGION."
     required: false
   node-setup:
-    description: Script or script file to run as root on each node before RKE2 first starts. At most 16 KiB; `none` removes it. Don’t include secrets, because Systems Manager keeps commands for 30 days.
+    description: Script or script file to run as root on each node before RKE2 first starts. At most 16 KiB; `none` removes an earlier script. Don’t include secrets, because Systems Manager keeps commands for 30 days.
     required: false
   on-busy:
     description: Whether to `fail` or `wait` (up to `timeout`) if another run is using the cluster.
@@ -24,7 +24,7 @@ inputs:
     required: false
     default: 20m
   confirm:
-    description: The cluster’s name, to confirm that its lost servers are given up. Without it, nothing changes. In a terminal, the command prompts for it.
+    description: The cluster’s name, to confirm that you give up its lost servers. Without it, nothing changes. In a terminal, the command prompts for it.
     required: false
   dry-run:
     description: Only show the plan, and what would be lost.
@@ -35,7 +35,7 @@ inputs:
     required: false
     default: all
   profile:
-    description: "Which checks `all` stands for. `standard`: all except cis and connectivity-test. `local`: also omits conformance. `quick`: omits every test that starts pods. `full`: adds to `standard` every possible drill except lose-quorum, and cis on a hardened cluster. Named checks always run. Default: standard."
+    description: "Which checks `all` includes. `standard`: all except cis and connectivity-test. `local`: also omits conformance. `quick`: omits every test that starts pods. `full`: `standard`, plus every possible drill except lose-quorum, plus cis on a hardened cluster. Checks named in `checks` run with any profile. Default: standard."
     required: false
   conformance:
     description: "Which conformance tests to run. `smoke`: five tests (minutes). `quick`: all but the serial, slow and disruptive tests (half an hour). `certified`: all, as the CNCF requires (hours; evicts pods). Default: `smoke`, if `profile` includes conformance."
@@ -104,9 +104,9 @@ outputs:
   verdict:
     description: "`pass` or `fail`."
   skipped-gates:
-    description: Which of quorum, conformance and connectivity were not fully tested, separated by commas.
+    description: Which of the three main tests (quorum, conformance, connectivity) did not run in full, separated by commas.
   caveats:
-    description: "What limits a `pass`: checks that were left out, and warnings about availability. Empty if there are none."
+    description: "Caveats to a `pass`: omitted checks, and warnings about availability. Empty if there are none."
   report-path:
     description: Path of the JSON report.
   html-path:

@@ -10,7 +10,7 @@ inputs:
     description: "The status: `pending`, `success`, `failure` or `error`. Also takes a verdict (`pass`, `fail`) or a job’s result, where `cancelled` and `skipped` become `error`."
     required: true
   context:
-    description: Name of the status. Use the same at the start and at the end.
+    description: Name of the status. Use the same name at the start and the end.
     required: false
     default: rke2-action/ha
   description:
@@ -26,7 +26,7 @@ inputs:
     required: false
     default: ${{ github.event.pull_request.head.sha || github.sha }}
   token:
-    description: "A token that may write commit statuses. The job’s own needs the permission `statuses: write`."
+    description: "A token that may write commit statuses. The job’s token needs the permission `statuses: write`."
     required: false
     default: ${{ github.token }}
 outputs:

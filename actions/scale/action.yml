@@ -22,7 +22,7 @@ inputs:
     description: Groups of agents with different settings, as a YAML list. Replaces `agents`. A group has `name` and `count`, and optionally `instance-type`, `architecture`, `capacity-type`, `image`, `labels`, `taints` and `node-setup`.
     required: false
   node-setup:
-    description: Script or script file to run as root on each node before RKE2 first starts. At most 16 KiB; `none` removes it. Don’t include secrets, because Systems Manager keeps commands for 30 days.
+    description: Script or script file to run as root on each node before RKE2 first starts. At most 16 KiB; `none` removes an earlier script. Don’t include secrets, because Systems Manager keeps commands for 30 days.
     required: false
   on-busy:
     description: Whether to `fail` or `wait` (up to `timeout`) if another run is using the cluster.
@@ -33,7 +33,7 @@ inputs:
     required: false
     default: 20m
   drain-timeout:
-    description: How long draining a node may take. If a PodDisruptionBudget blocks it for longer, the run fails and the node stays.
+    description: How long draining a node may take. If a PodDisruptionBudget blocks it for longer, the run fails without removing the node.
     required: false
     default: 5m
   confirm:
@@ -80,9 +80,9 @@ outputs:
   verdict:
     description: "`pass` or `fail`."
   skipped-gates:
-    description: Which of quorum, conformance and connectivity were not fully tested, separated by commas.
+    description: Which of the three main tests (quorum, conformance, connectivity) did not run in full, separated by commas.
   caveats:
-    description: "What limits a `pass`: checks that were left out, and warnings about availability. Empty if there are none."
+    description: "Caveats to a `pass`: omitted checks, and warnings about availability. Empty if there are none."
   report-path:
     description: Path of the JSON report.
   html-path:

@@ -25,9 +25,9 @@ outputs:
   swept:
     description: Names of the clusters that were (or, in a dry run, would be) deleted, as a JSON list.
   kept:
-    description: Names of the clusters that stay, as a JSON list.
+    description: Names of the clusters that were kept, as a JSON list.
   doubtful:
-    description: "Resources that were kept because their owner is uncertain, as a JSON list: cluster, kind, id, name, why, usdPerMonth (null if unknown) and the command that deletes each. They don’t fail the step."
+    description: "Resources that were kept because their owner is uncertain, as a JSON list: cluster, kind, id, name, why, usdPerMonth (null if unknown) and the command that deletes each. These resources don’t fail the step."
   images:
     description: "Every baked image and saved cluster that was found, as a JSON list: id, content, decision (keep, remove), why, removed, gib (of its snapshots) and usd (their cost so far)."
   report:

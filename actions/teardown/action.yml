@@ -45,7 +45,7 @@ outputs:
   removed:
     description: What was deleted (or would be, in a dry run), as JSON by kind.
   doubtful:
-    description: "Resources that were kept because their owner is uncertain, as a JSON list: cluster, kind, id, name, why, usdPerMonth (null if unknown) and the command that deletes each. They don’t fail the step."
+    description: "Resources that were kept because their owner is uncertain, as a JSON list: cluster, kind, id, name, why, usdPerMonth (null if unknown) and the command that deletes each. These resources don’t fail the step."
   failure:
     description: "If the step fails: the action’s name and the cause in one line, for a commit status."
 runs:

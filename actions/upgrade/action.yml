@@ -34,7 +34,7 @@ inputs:
     description: "URL of RKE2’s release channels. Default: https://update.rke2.io/v1-release/channels."
     required: false
   artifact-url:
-    description: "URL under which nodes download RKE2, as <version>/<file>. Default: https://github.com/rancher/rke2/releases/download."
+    description: "Base URL from which nodes download RKE2, as <version>/<file>. Default: https://github.com/rancher/rke2/releases/download."
     required: false
   rke2-config:
     description: RKE2’s config.yaml for all nodes, as YAML or a file path. Agents get only the keys that apply to them.
@@ -70,7 +70,7 @@ inputs:
     required: false
     default: all
   profile:
-    description: "Which checks `all` stands for. `standard`: all except cis and connectivity-test. `local`: also omits conformance. `quick`: omits every test that starts pods. `full`: adds to `standard` every possible drill except lose-quorum, and cis on a hardened cluster. Named checks always run. Default: standard."
+    description: "Which checks `all` includes. `standard`: all except cis and connectivity-test. `local`: also omits conformance. `quick`: omits every test that starts pods. `full`: `standard`, plus every possible drill except lose-quorum, plus cis on a hardened cluster. Checks named in `checks` run with any profile. Default: standard."
     required: false
   conformance:
     description: "Which conformance tests to run. `smoke`: five tests (minutes). `quick`: all but the serial, slow and disruptive tests (half an hour). `certified`: all, as the CNCF requires (hours; evicts pods). Default: `smoke`, if `profile` includes conformance."
@@ -145,9 +145,9 @@ outputs:
   verdict:
     description: "`pass` or `fail`."
   skipped-gates:
-    description: Which of quorum, conformance and connectivity were not fully tested, separated by commas.
+    description: Which of the three main tests (quorum, conformance, connectivity) did not run in full, separated by commas.
   caveats:
-    description: "What limits a `pass`: checks that were left out, and warnings about availability. Empty if there are none."
+    description: "Caveats to a `pass`: omitted checks, and warnings about availability. Empty if there are none."
   report-path:
     description: Path of the JSON report.
   html-path:

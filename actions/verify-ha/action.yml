@@ -13,7 +13,7 @@ inputs:
     description: "AWS region. Default: AWS_REGION."
     required: false
   config:
-    description: Settings as YAML or a file path, with input names as keys. Inputs that you set override it.
+    description: Settings as YAML or a file path, with input names as keys. Inputs override these settings.
     required: false
   node-groups:
     description: Groups of agents with different settings, as a YAML list. Replaces `agents`. A group has `name` and `count`, and optionally `instance-type`, `architecture`, `capacity-type`, `image`, `labels`, `taints` and `node-setup`.
@@ -25,7 +25,7 @@ inputs:
     description: "How long to wait for another run, with `on-busy: wait`. Default: 20m."
     required: false
   server-taints:
-    description: "Taints for servers, as key=value:Effect, or `none`. Ignored without agents. RKE2’s install Jobs must tolerate them. Default: CriticalAddonsOnly=true:NoExecute."
+    description: "Taints for servers, as key=value:Effect, or `none`. RKE2’s install Jobs must tolerate these taints. Ignored without agents, except in an isolated restore. Default: CriticalAddonsOnly=true:NoExecute."
     required: false
   server-labels:
     description: Labels for servers, as key=value.
@@ -37,7 +37,7 @@ inputs:
     description: Taints for agents, as key=value:Effect.
     required: false
   wireguard:
-    description: "Encrypt pod traffic with WireGuard. Default: `true`, unless Tailscale encrypts it."
+    description: "Encrypt pod traffic with WireGuard. Default: `true`, or `false` with `mesh: tailscale`."
     required: false
   instance-ids:
     description: Ids of all the EC2 instances or managed nodes (mi-…) of a cluster. Use them instead of `cluster-name` to verify any RKE2 cluster.
@@ -52,7 +52,7 @@ inputs:
     required: false
     default: all
   profile:
-    description: "Which checks `all` stands for. `standard`: all except cis and connectivity-test. `local`: also omits conformance. `quick`: omits every test that starts pods. `full`: adds to `standard` every possible drill except lose-quorum, and cis on a hardened cluster. Named checks always run. Default: standard."
+    description: "Which checks `all` includes. `standard`: all except cis and connectivity-test. `local`: also omits conformance. `quick`: omits every test that starts pods. `full`: `standard`, plus every possible drill except lose-quorum, plus cis on a hardened cluster. Checks named in `checks` run with any profile. Default: standard."
     required: false
   conformance:
     description: "Which conformance tests to run. `smoke`: five tests (minutes). `quick`: all but the serial, slow and disruptive tests (half an hour). `certified`: all, as the CNCF requires (hours; evicts pods). Default: `smoke`, if `profile` includes conformance."
@@ -113,9 +113,9 @@ outputs:
   verdict:
     description: "`pass` or `fail`."
   skipped-gates:
-    description: Which of quorum, conformance and connectivity were not fully tested, separated by commas.
+    description: Which of the three main tests (quorum, conformance, connectivity) did not run in full, separated by commas.
   caveats:
-    description: "What limits a `pass`: checks that were left out, and warnings about availability. Empty if there are none."
+    description: "Caveats to a `pass`: omitted checks, and warnings about availability. Empty if there are none."
   report-path:
     description: Path of the JSON report.
   html-path:

@@ -18,16 +18,15 @@ export const failureOutput = {
 
 export const costOutput = {
   'cost-estimate-usd':
-    'The cluster’s list price until `expires-at`, or for a month if it is protected. Traffic is not included. Empty if prices can’t be read.',
+    'The cluster’s cost at list prices until `expires-at`, or per month if it is protected. Traffic is not included. Empty if prices can’t be read.',
 } as const
 
 /** Outputs of every action that verifies. */
 export const reportOutputs = {
   verdict: '`pass` or `fail`.',
   'skipped-gates':
-    'Which of quorum, conformance and connectivity were not fully tested, separated by commas.',
-  caveats:
-    'What limits a `pass`: checks that were left out, and warnings about availability. Empty if there are none.',
+    'Which of the three main tests (quorum, conformance, connectivity) did not run in full, separated by commas.',
+  caveats: 'Caveats to a `pass`: omitted checks, and warnings about availability. Empty if there are none.',
   'report-path': 'Path of the JSON report.',
   'html-path': 'Path of the HTML report.',
   'requests-path': 'Directory with a CSV request log for each drill, upgrade or scale. Empty if none ran.',
@@ -35,5 +34,5 @@ export const reportOutputs = {
 
 export const doubtfulOutput = {
   doubtful:
-    'Resources that were kept because their owner is uncertain, as a JSON list: cluster, kind, id, name, why, usdPerMonth (null if unknown) and the command that deletes each. They don’t fail the step.',
+    'Resources that were kept because their owner is uncertain, as a JSON list: cluster, kind, id, name, why, usdPerMonth (null if unknown) and the command that deletes each. These resources don’t fail the step.',
 }

@@ -33,7 +33,7 @@ export const verifyInputs = {
     })
     .prefault('standard')
     .describe(
-      'Which checks `all` stands for. `standard`: all except cis and connectivity-test. `local`: also omits conformance. `quick`: omits every test that starts pods. `full`: adds to `standard` every possible drill except lose-quorum, and cis on a hardened cluster. Named checks always run.',
+      'Which checks `all` includes. `standard`: all except cis and connectivity-test. `local`: also omits conformance. `quick`: omits every test that starts pods. `full`: `standard`, plus every possible drill except lose-quorum, plus cis on a hardened cluster. Checks named in `checks` run with any profile.',
     ),
   conformance: choice(...CONFORMANCE_MODES)
     .optional()

@@ -42,7 +42,7 @@ export const accessSettings = {
         ? `"${value}" is not an IPv4 address, such as 192.168.10.5`
         : undefined,
     ).prefault(''),
-    description: 'The API’s address on the nginx balancer: a free IPv4 address in the two machines’ network.',
+    description: 'The API’s address: a free IPv4 address in the network of the two nginx machines.',
     only: { balancer: 'nginx' },
     onChange: 'applied',
     actions: ['provision-nodes'],
@@ -70,7 +70,7 @@ export const accessSettings = {
   'allowed-cidrs': {
     schema: clientRanges.prefault(''),
     description:
-      'CIDR ranges outside the VPC that may reach the load balancer on ports 6443 and 9345, or without one, the servers on 6443. `runner` means this machine’s public address.',
+      'CIDR ranges outside the VPC that may reach the load balancer on ports 6443 and 9345. Without a load balancer, they may reach the servers on 6443. `runner` means this machine’s public address.',
     only: { machines: 'ec2' },
     onChange: RANGES_ARE_ADDED,
     actions: ['provision-nodes'],

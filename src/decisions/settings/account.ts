@@ -20,7 +20,7 @@ export const accountSettings = {
   },
   'instance-profile': {
     schema: text(/^[\w+=,.@-]{1,128}$/, 'must be the name of an instance profile').optional(),
-    description: 'Existing instance profile for all nodes. Default: new ones for servers and for agents.',
+    description: 'Existing instance profile for all nodes. Default: new profiles for servers and agents.',
     only: { machines: 'ec2' },
     onChange: NEW_MACHINES,
     actions: ['provision-nodes', 'bake-image'],

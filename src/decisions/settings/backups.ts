@@ -22,7 +22,7 @@ export const backupSettings = {
       .refine((seconds) => seconds === 0 || seconds >= 60, 'must be at least 1m, or 0s')
       .optional(),
     description:
-      'Backup interval, such as 6h, or 1d for midnight UTC. 0s turns it off. Requires `backup-to`.',
+      'Backup interval, such as 6h, or 1d for midnight UTC. 0s ends scheduled backups. Requires `backup-to`.',
     onChange: 'applied',
     actions: ['backup'],
     steps: ['install-cilium'],
@@ -37,7 +37,7 @@ export const backupSettings = {
   'restore-from': {
     schema: checked((text) => (text.includes('://') ? s3UrlFault(text) : undefined)).optional(),
     description:
-      'Create the cluster from an etcd snapshot: a file, s3://BUCKET/KEY, or the newest in an S3 folder.',
+      'Create the cluster from an etcd snapshot: a file, s3://BUCKET/KEY, or an S3 folder, whose newest snapshot is used.',
     onChange: NEW_CLUSTER,
     actions: [],
     valueName: 'FILE|S3-URL',
@@ -45,13 +45,14 @@ export const backupSettings = {
   'restore-token-file': {
     schema: z.string().optional(),
     description:
-      'File with the original cluster’s token (/var/lib/rancher/rke2/server/token). Not needed for rke2-action’s backups.',
+      'File with the original cluster’s token (/var/lib/rancher/rke2/server/token). rke2-action’s own backups need it only if their key is missing from Parameter Store.',
     onChange: 'not-kept',
     actions: [],
   },
   'restore-max-age': {
     schema: duration.optional(),
-    description: 'Refuse to restore an older snapshot, so that a nightly test notices when backups stop.',
+    description:
+      'Refuse to restore a snapshot older than this, so that a nightly test notices when backups stop.',
     onChange: 'not-kept',
     actions: [],
   },

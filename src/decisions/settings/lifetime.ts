@@ -7,7 +7,7 @@ export const lifetimeSettings = {
   teardown: {
     schema: choice('never', 'on-failure', 'always').prefault('never'),
     description:
-      'When to delete the cluster at the end of the job: `always`, `never` or `on-failure`. A timeout or cancellation counts as a failure, a continue-on-error step doesn’t. `on-failure` never deletes a cluster that worked before. Default: `always` without `cluster-name`, otherwise `never`.',
+      'When to delete the cluster at the end of the job: `always`, `never` or `on-failure`. Timeouts and cancellations count as failures, but continue-on-error steps don’t. `on-failure` never deletes a cluster that worked before this run. Default: `always` without `cluster-name`, otherwise `never`.',
     onChange: 'not-kept',
     actions: [],
     shortHelp: 8,
@@ -16,7 +16,7 @@ export const lifetimeSettings = {
   ttl: {
     schema: duration.prefault('4h'),
     description:
-      'Lifetime of the cluster, counted from the last run that sets it. Then EC2 machines terminate and lose their disks, and a sweep deletes the rest. On your own machines, the sweep erases RKE2 and its data.',
+      'Lifetime of the cluster, counted from the last run that sets it. At expiry, EC2 machines terminate and lose their disks, and a sweep deletes the rest. On your own machines, the sweep erases RKE2 and its data.',
     onChange: 'applied',
     actions: ['invite-machines', 'provision-nodes'],
     shortHelp: 7,
@@ -26,7 +26,7 @@ export const lifetimeSettings = {
   protect: {
     schema: flag.optional(),
     description:
-      'Protect the cluster and its disks from expiry and deletion, until a run sets `false`. Requires `cluster-name`. Default: unchanged, or `false` for a new cluster.',
+      'Protect the cluster and its disks from expiry and deletion, until a run sets `false`. Requires `cluster-name`. A pull request’s cluster still has an age limit. Default: unchanged, or `false` for a new cluster.',
     onChange: 'not-kept',
     actions: ['provision-nodes', 'teardown'],
     inCopy: 'free',
@@ -49,7 +49,7 @@ export const lifetimeSettings = {
       .refine((names) => names.length <= 20, 'must have at most 20 namespaces')
       .prefault(''),
     description:
-      'Namespaces whose pod logs are printed after a failure, or saved by logs and diagnose. "*", in quotes, means all. Anyone who can see the run can read them, and only obvious secrets are masked.',
+      'Namespaces whose pod logs are printed after a failure, or saved by logs and diagnose. "*", in quotes, means all. Anyone who can see the run can read the logs, and only obvious secrets are masked.',
     onChange: 'not-kept',
     actions: ['provision-nodes', 'node-logs'],
     valueName: 'NAMESPACES',

@@ -35,8 +35,7 @@ export const machineSettings = {
   },
   config: {
     schema: z.string().optional(),
-    description:
-      'Settings as YAML or a file path, with input names as keys. Inputs that you set override it.',
+    description: 'Settings as YAML or a file path, with input names as keys. Inputs override these settings.',
     onChange: 'not-kept',
     actions: [...PHASES, 'verify-ha', 'local'],
     shortHelp: 6,
@@ -44,7 +43,7 @@ export const machineSettings = {
   from: {
     schema: clusterName.optional(),
     description:
-      'Name of a saved cluster to copy into a new VPC, with its settings, applications and data. All copies share its keys.',
+      'Name of a saved cluster to copy into a new VPC, with its settings, applications and data. All copies share the original’s certificate authorities, token and Secrets.',
     only: { machines: 'ec2' },
     onChange: NEW_CLUSTER,
     actions: [],
@@ -75,7 +74,7 @@ export const machineSettings = {
   'machine-network': {
     schema: cidr.optional(),
     description:
-      'IPv4 range for traffic between your own machines. Default: the network of each machine’s default route.',
+      'IPv4 range for traffic between your own machines. With `mesh: tailscale`, nodes use their tailnet addresses instead. Default: the network of each machine’s default route.',
     only: { machines: 'own' },
     onChange: NEW_CLUSTER,
     actions: ['provision-nodes'],
@@ -94,7 +93,7 @@ export const machineSettings = {
       'must be the name of a parameter in Parameter Store, such as /edge/tailscale-key, not the key itself',
     ).optional(),
     description:
-      'Name of the SSM parameter with a reusable, tagged Tailscale auth key. Machines already in your tailnet need none. See docs/own-machines.md.',
+      'Name of the SSM parameter with a reusable, tagged Tailscale auth key. Not needed for machines already in your tailnet. See docs/own-machines.md.',
     only: { mesh: 'tailscale' },
     onChange: 'applied',
     actions: ['invite-machines', 'provision-nodes'],
@@ -168,7 +167,7 @@ export const machineSettings = {
   'node-setup': {
     schema: setupScript.prefault(''),
     description:
-      'Script or script file to run as root on each node before RKE2 first starts. At most 16 KiB; `none` removes it. Don’t include secrets, because Systems Manager keeps commands for 30 days.',
+      'Script or script file to run as root on each node before RKE2 first starts. At most 16 KiB; `none` removes an earlier script. Don’t include secrets, because Systems Manager keeps commands for 30 days.',
     // A new script reaches existing machines on which RKE2 has not started. setUpNodes warns about the others.
     onChange: 'applied',
     actions: ['provision-nodes', 'scale', 'recover', 'local'],
@@ -179,7 +178,7 @@ export const machineSettings = {
   'volume-size': {
     schema: count(20, 16_384, 'GiB').prefault('30'),
     description:
-      'Root volume size in GiB, at least that of the image. Volumes are gp3, encrypted, and deleted with the node.',
+      'Root volume size in GiB, at least the image’s size. Volumes are gp3, encrypted, and deleted with the node.',
     only: { machines: 'ec2' },
     onChange: NEW_MACHINES,
     actions: ['provision-nodes', 'bake-image'],
@@ -195,7 +194,8 @@ export const machineSettings = {
   },
   'baked-image': {
     schema: flag.prefault('true'),
-    description: 'Use a matching AMI from bake-image, if one exists. Ignored if `image` is an AMI id.',
+    description:
+      'Use an AMI from bake-image, if one matches `image`, the architecture and the RKE2 version. Ignored if `image` is an AMI id.',
     only: { machines: 'ec2' },
     onChange: NEW_MACHINES,
     actions: ['provision-nodes'],

@@ -25,7 +25,7 @@ export const networkSettings = {
       /^subnet-[0-9a-f]{8,17}$/.test(id) ? undefined : `"${id}" is not a subnet id`,
     ).prefault(''),
     description:
-      'Subnets to use, one per zone. Default: either public subnets, or private ones that can reach AWS.',
+      'Subnets to use, one per zone. Default: the VPC’s private or public subnets, whichever reach AWS from more zones.',
     only: { machines: 'ec2' },
     onChange: NEW_MACHINES,
     actions: ['provision-nodes', 'bake-image'],
@@ -86,7 +86,7 @@ export const networkSettings = {
   'min-zones': {
     schema: count(1, 6, 'zones').prefault('3'),
     description:
-      'Minimum number of zones to spread the servers over. Below 3, a zone outage can stop the cluster.',
+      'Minimum number of zones for the servers, if there are several. Below 3, a zone outage can stop the cluster.',
     only: { machines: 'ec2' },
     onChange: { advice: 'existing servers stay in their zones. Only new machines get the new value' },
     actions: ['provision-nodes'],
@@ -100,7 +100,8 @@ export const networkSettings = {
   },
   'health-check': {
     schema: choice('fast', 'classic').prefault('fast'),
-    description: 'The load balancer’s health check. `fast`: HTTPS every 10 s. `classic`: TCP every 30 s.',
+    description:
+      'The load balancer’s health check. `fast`: every 10 s, over HTTPS if the API’s TLS settings allow it. `classic`: TCP every 30 s.',
     only: { machines: 'ec2' },
     onChange: NEW_CLUSTER,
     actions: ['provision-nodes'],

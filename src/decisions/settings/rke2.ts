@@ -28,7 +28,7 @@ export const rke2Settings = {
   },
   'artifact-url': {
     schema: httpUrl.prefault(RELEASES),
-    description: 'URL under which nodes download RKE2, as <version>/<file>.',
+    description: 'Base URL from which nodes download RKE2, as <version>/<file>.',
     onChange: 'applied',
     actions: ['provision-nodes', ...SERVER_PHASES, 'join-agents', 'upgrade', 'bake-image'],
     inCopy: 'free',
@@ -36,7 +36,7 @@ export const rke2Settings = {
   'server-taints': {
     schema: taints.prefault('CriticalAddonsOnly=true:NoExecute'),
     description:
-      'Taints for servers, as key=value:Effect, or `none`. Ignored without agents. RKE2’s install Jobs must tolerate them.',
+      'Taints for servers, as key=value:Effect, or `none`. RKE2’s install Jobs must tolerate these taints. Ignored without agents, except in an isolated restore.',
     onChange: REGISTERED,
     actions: [...SERVER_PHASES, 'verify-ha', 'local'],
     // Without agents `spec` has no taints, but existing servers keep theirs.
@@ -157,7 +157,7 @@ export const rke2Settings = {
   },
   wireguard: {
     schema: flag.optional(),
-    description: 'Encrypt pod traffic with WireGuard. Default: `true`, unless Tailscale encrypts it.',
+    description: 'Encrypt pod traffic with WireGuard. Default: `true`, or `false` with `mesh: tailscale`.',
     onChange: 'applied',
     actions: ['provision-nodes', 'bootstrap-first-server', 'install-cilium', 'verify-ha'],
     steps: ['install-cilium'],

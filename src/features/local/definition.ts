@@ -30,7 +30,7 @@ export const localCloud = defineOperation({
       .string()
       .optional()
       .describe(
-        'The real RKE2 release to run, which workloads need: a channel (`stable`, `v1.35`), a version, a release URL, or a directory with the tarball, images and checksums in `<version>/`. Requires sudo, and 1.6 GiB of memory per server and 0.7 GiB per agent. Default: a simulation that runs no containers.',
+        'The real RKE2 release to run: a channel (`stable`, `v1.35`), a version, a release URL, or a directory with the tarball, images and checksums in `<version>/`. Requires sudo, and 1.6 GiB of memory per server and 0.7 GiB per agent. Default: a simulation that runs no containers.',
       ),
     'channel-url': z
       .string()
@@ -62,7 +62,7 @@ export const localCloud = defineOperation({
     account: choice('established', 'new')
       .prefault('established')
       .describe(
-        '`established` or `new`. A new AWS account refuses load balancers, most instance types, and the first launches.',
+        'Which AWS account to simulate: `established` or `new`. A new account refuses load balancers, most instance types, and the first launches.',
       ),
     'control-plane': controlPlaneChoice
       .prefault('auto')
@@ -72,13 +72,13 @@ export const localCloud = defineOperation({
     topology: choice('cloud', 'datacenter', 'edge')
       .prefault('cloud')
       .describe(
-        'What to simulate besides EC2. `cloud`: nothing. `datacenter`: own machines behind real nginx and keepalived, downloaded if missing. `edge`: a tailnet, with real Tailscale if it was built, otherwise a plain tunnel.',
+        'What to simulate besides EC2. `cloud`: nothing. `datacenter`: your own machines behind real nginx and keepalived, downloaded if missing. `edge`: a tailnet, with real Tailscale if it was built, otherwise a plain tunnel.',
       ),
   }),
   outputs: {
     endpoint: 'URL of the AWS APIs, also exported as AWS_ENDPOINT_URL for later steps.',
     'channel-url': 'Pass this as `channel-url` to the step that creates the cluster.',
-    'artifact-url': 'Pass this as `artifact-url` to the same step.',
+    'artifact-url': 'Pass this as `artifact-url` to the step that creates the cluster.',
   },
   async run({ given: _, ...options }, io) {
     const { speed } = options

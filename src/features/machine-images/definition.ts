@@ -28,7 +28,7 @@ export const bakeImage = defineOperation({
       })
       .prefault('30d')
       .describe(
-        'Lifetime of the image, at least 1d. Afterwards, a sweep deletes it and its snapshots once no machine uses it.',
+        'Lifetime of the image, at least 1d. Once the image is expired and unused, a sweep deletes it and its snapshots.',
       ),
     import: flag
       .prefault('false')

@@ -29,7 +29,7 @@ export const save = defineOperation({
       })
       .prefault('7d')
       .describe(
-        'How long to keep the saved cluster before a sweep deletes it. Without a value, a save that replaces a longer-lived one gets that lifetime. The original cluster’s `ttl` doesn’t change.',
+        'How long to keep the saved cluster before a sweep deletes it. If unset, a save that replaces a longer-lived save inherits the longer lifetime. The original cluster’s `ttl` doesn’t change.',
       ),
   }),
   outputs: {

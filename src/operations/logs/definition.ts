@@ -13,7 +13,7 @@ export const nodeLogs = defineOperation({
     ...inputsFor('node-logs'),
     // `diagnose` passes it on, and GitHub warns of an input that is not declared.
     cloud: cloudInput.cloud.describe(
-      '`aws` or `local`. The step fails if the job uses the other. Default: the job’s cloud.',
+      '`aws` or `local`. The step fails if the job uses the other cloud. Default: the job’s cloud.',
     ),
   }),
   withoutName: 'any',

@@ -14,7 +14,7 @@ export const recover = defineOperation({
   inputs: inputsOf({
     ...inputsFor('on-cluster', 'recover'),
     confirm: confirmInput.describe(
-      'The cluster’s name, to confirm that its lost servers are given up. Without it, nothing changes. In a terminal, the command prompts for it.',
+      'The cluster’s name, to confirm that you give up its lost servers. Without it, nothing changes. In a terminal, the command prompts for it.',
     ),
     'dry-run': dryRunInput.describe('Only show the plan, and what would be lost.'),
     ...verifyInputs,

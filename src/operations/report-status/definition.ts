@@ -36,7 +36,7 @@ export const reportStatusInputs = z.object({
   context: z
     .string()
     .prefault('rke2-action/ha')
-    .describe('Name of the status. Use the same at the start and at the end.'),
+    .describe('Name of the status. Use the same name at the start and the end.'),
   description: z.string().prefault('').describe('One line, truncated to 140 characters.'),
   'target-url': z
     .string()
@@ -48,7 +48,7 @@ export const reportStatusInputs = z.object({
     'The commit that gets the status. Default: the head of the pull request, or else the run’s commit.',
   ),
   token: fromRunner('github.token').describe(
-    'A token that may write commit statuses. The job’s own needs the permission `statuses: write`.',
+    'A token that may write commit statuses. The job’s token needs the permission `statuses: write`.',
   ),
 })
 

@@ -26,7 +26,7 @@ export const scale = defineOperation({
       'drain-timeout': duration
         .prefault('5m')
         .describe(
-          'How long draining a node may take. If a PodDisruptionBudget blocks it for longer, the run fails and the node stays.',
+          'How long draining a node may take. If a PodDisruptionBudget blocks it for longer, the run fails without removing the node.',
         ),
       confirm: confirmInput.describe(
         'The cluster’s name, to confirm removing nodes whose local volumes would be lost, or whose pods fit nowhere else. Without it, such a run changes nothing.',

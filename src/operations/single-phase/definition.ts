@@ -71,7 +71,7 @@ export const provisionNodes = defineOperation({
     teardown: choice('never', 'on-failure', 'always', 'config')
       .optional()
       .describe(
-        'When to delete the cluster at the end of the job: `always`, `never`, `on-failure`, or `config` to use that file’s value. A named cluster follows the file only on request, because its next phases may run in other jobs. Default: `never` with `cluster-name`, otherwise the value in `config`, or `always`.',
+        'When to delete the cluster at the end of the job: `always`, `never`, `on-failure`, or `config` to use the value in `config`. A named cluster otherwise ignores that value, because its later phases may run in other jobs. Default: `never` with `cluster-name`, otherwise the value in `config`, or `always`.',
       ),
     'job-status': jobStatusInput['job-status'].describe(
       'Don’t set this. GitHub fills it in, so that a failed job can be explained.',
@@ -115,6 +115,6 @@ export const installCilium = phaseAction({
   icon: 'share-2',
   outputs: {
     'kubeconfig-path':
-      'Path of the admin kubeconfig. It is set, along with KUBECONFIG, only with `cloud: local`, or if a step of this job had `api-access` in `config`.',
+      'Path of the admin kubeconfig. This output and KUBECONFIG are set only with `cloud: local`, or if a step of this job had `api-access` in `config`.',
   },
 })

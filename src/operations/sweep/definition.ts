@@ -22,7 +22,7 @@ export const sweep = defineOperation({
   }),
   outputs: {
     swept: 'Names of the clusters that were (or, in a dry run, would be) deleted, as a JSON list.',
-    kept: 'Names of the clusters that stay, as a JSON list.',
+    kept: 'Names of the clusters that were kept, as a JSON list.',
     ...doubtfulOutput,
     images:
       'Every baked image and saved cluster that was found, as a JSON list: id, content, decision (keep, remove), why, removed, gib (of its snapshots) and usd (their cost so far).',

@@ -27,8 +27,7 @@ export const checkInputs = defineOperation({
     config:
       'With `cloud: local`, the path of a copy of `config` without the settings that only apply on AWS. Empty if there are no such settings.',
     'logs-of': 'The value of `logs-of` in `config`.',
-    deadline:
-      'When the job’s verification and command must end, so that time is left for a diagnosis. In UTC.',
+    deadline: 'When, in UTC, the job’s verification and command must end, to leave time for a diagnosis.',
     ...failureOutput,
   },
   run: async (given, io): Promise<unknown> => (await import('./prepare-job.ts')).prepareJob(given, io),

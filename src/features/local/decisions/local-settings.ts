@@ -14,7 +14,7 @@ export const cloudInput = {
   cloud: choice('aws', 'local')
     .optional()
     .describe(
-      'Where the cluster runs: on `aws`, or with `local` on this runner until the job ends. `local` requires Linux and sudo, and defaults to one server. Default: `aws`, unless an earlier step chose `local`.',
+      'Where the cluster runs: `aws`, or `local` for this runner until the job ends. `local` requires Linux and sudo, and defaults to one server. Default: `aws`, unless an earlier step chose `local`.',
     ),
 }
 
