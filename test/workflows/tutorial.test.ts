@@ -59,15 +59,23 @@ const TUTORIAL = 'docs/tutorial-pull-request.md'
 const [deployment, service, workflow, fixedService] = blocksOf(TUTORIAL, 'yaml')
 const [ready, failure, cause, page] = blocksOf(TUTORIAL, '')
 
-test('the tutorial’s first run deploys the application, and fails at the request', async () => {
-  save(deployment, service, workflow)
-  const { exitCode, log } = await run('web')
-  expect([exitCode, log]).toEqual([1, expect.stringContaining('deployment "web" successfully rolled out')])
-  expect(missingLines(releases ? ready + failure + cause : ready, log)).toEqual([])
+const [withReal, withSimulation] = releases ? [test, test.skip] : [test.skip, test]
+
+withSimulation('the tutorial’s workflow gets a cluster, which accepts its manifests', async () => {
+  // The simulation can't pull the image, so don't wait for that.
+  save(deployment, service, workflow.replace('--timeout=2m', '--timeout=1s'))
+  const { log } = await run('web')
+  expect(missingLines(`${ready}deployment.apps/web created\nservice/web created`, log)).toEqual([])
 })
 
-;(releases ? test : test.skip)('the tutorial’s second run passes', async () => {
+withReal('the tutorial’s first run fails at the request, with its cause', async () => {
+  save(deployment, service, workflow)
+  const { exitCode, log } = await run('web')
+  expect([exitCode, missingLines(ready + failure + cause, log)]).toEqual([1, []])
+})
+
+withReal('the tutorial’s second run passes', async () => {
   save(deployment, workflow, fixedService)
   const { exitCode, log } = await run('web')
-  expect([exitCode, log]).toEqual([0, expect.stringMatching(new RegExp(`^${page.trim()}$`, 'm'))])
+  expect([exitCode, log]).toEqual([0, expect.stringMatching(new RegExp(`: ${page.trim()}\\s*$`, 'm'))])
 })

@@ -22,7 +22,7 @@ import { finishRemovals } from '../../phases/remove-nodes.ts'
 // The start of a cluster. `up` runs every row, each of the six actions its own rows, and `scale` and `recover` the rows marked `isCore`.
 // run-start.ts runs the table, and the one in docs/architecture.md is generated from it.
 
-export type ChainAction =
+type ChainAction =
   | 'provision-nodes'
   | 'bootstrap-first-server'
   | 'join-servers'
