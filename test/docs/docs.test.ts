@@ -50,7 +50,7 @@ test.each([
     /machines keep running, but the load balancer, inbound rules, roles and secrets are deleted/,
   ],
   ['docs/earlier-releases.md', /on your own machines \| \*\*RKE2 and all data are deleted/],
-  ['docs/own-machines.md', /earlier release.* deletes RKE2 and all data.*protected/],
+  ['docs/own-machines.md', /earlier release.* protected cluster.* deletes RKE2 and all data/],
 ])('%s warns of what the down of an earlier release does to a protected cluster', (file, warning) => {
   expect(readFileSync(join(root, file), 'utf8')).toMatch(warning)
 })
