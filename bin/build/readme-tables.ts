@@ -44,16 +44,18 @@ const listOf = (names: readonly string[]) => names.map(code).join(', ')
 const MOSTLY = 4
 
 /** Names the inputs that docs/inputs.md describes. */
-function linkedInputs(names: readonly string[]): string {
+function linkedInputs(names: readonly string[], own: readonly string[]): string {
   const groups = Object.entries(inputGroups)
     .map(([title, members]) => ({ title, members, missing: members.filter((one) => !names.includes(one)) }))
     .filter(({ members, missing }) => members.length > MOSTLY && missing.length * MOSTLY <= members.length)
   const singles = names.filter((name) => !groups.some(({ members }) => members.includes(name)))
   const items = groups.map(({ title, missing }) => {
     const link = `[${title}](${INPUTS_PAGE}#${title.toLowerCase().replaceAll(' ', '-')})`
-    return `- all under ${link}${missing.length ? `, except ${listOf(missing)}` : ''}`
+    // The table above has the action's own description of the others.
+    const lacking = missing.filter((name) => !own.includes(name))
+    return `- the section ${link}${lacking.length ? `, without ${listOf(lacking)}` : ''}`
   })
-  const lead = `Shared with [the root action](${INPUTS_PAGE}#inputs):`
+  const lead = `It accepts these [inputs of the root action](${INPUTS_PAGE}#inputs):`
   if (!groups.length) return `${lead} ${listOf(singles)}.`
   return [lead, '', ...(singles.length ? [`- ${listOf(singles)}`] : []), ...items].join('\n')
 }
@@ -65,7 +67,11 @@ function inputsPart(action: ActionDefinition): string[] {
   const own = rows.filter((row) => !linked.includes(row))
   return compact([
     own.length && inputTable(own),
-    linked.length && linkedInputs(linked.map(({ name }) => name)),
+    linked.length &&
+      linkedInputs(
+        linked.map(({ name }) => name),
+        own.map(({ name }) => name),
+      ),
   ])
 }
 
@@ -83,7 +89,7 @@ function outputsPart({ id, outputs }: ActionDefinition): string[] {
     own.length && outputTable(Object.fromEntries(own)),
     ...pages.map((page) => {
       const names = Object.keys(outputs).filter((name) => pageOf(name) === page)
-      return names.length && `Shared with ${page.link}: ${listOf(names)}.`
+      return names.length && `As in ${page.link}: ${listOf(names)}.`
     }),
   ])
 }
