@@ -74,7 +74,7 @@ export const machineSettings = {
   'machine-network': {
     schema: cidr.optional(),
     description:
-      'IPv4 range for traffic between your own machines. With `mesh: tailscale`, nodes use their tailnet addresses instead. Default: the network of each machine’s default route.',
+      'IPv4 range for traffic between your own machines. With Tailscale, nodes use their tailnet addresses instead. Default: the network of each machine’s default route.',
     only: { machines: 'own' },
     onChange: NEW_CLUSTER,
     actions: ['provision-nodes'],

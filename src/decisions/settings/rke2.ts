@@ -157,7 +157,7 @@ export const rke2Settings = {
   },
   wireguard: {
     schema: flag.optional(),
-    description: 'Encrypt pod traffic with WireGuard. Default: `true`, or `false` with `mesh: tailscale`.',
+    description: 'Encrypt pod traffic with WireGuard. Default: `true`, or `false` with Tailscale.',
     onChange: 'applied',
     actions: ['provision-nodes', 'bootstrap-first-server', 'install-cilium', 'verify-ha'],
     steps: ['install-cilium'],
