@@ -19,7 +19,9 @@ export function dryRunOf(line: CommandLine, commands: readonly string[]): Comman
   // `plan` is for machines in EC2.
   if (line.options['dry-run'] || line.options['machines'] === 'own') return undefined
   const options = { ...line.options, ...(line.isAction ? {} : { json: 'true' }) }
-  if (operation === 'up') return { ...line, command: 'plan', options, program: undefined }
+  // `plan` changes nothing, so it has no --as-of.
+  const { 'as-of': _, ...ofPlan } = options
+  if (operation === 'up') return { ...line, command: 'plan', options: ofPlan, program: undefined }
   if (!commands.includes(operation)) return undefined
   return { ...line, options: { ...options, 'dry-run': 'true' }, program: undefined }
 }
