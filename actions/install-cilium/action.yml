@@ -34,7 +34,7 @@ inputs:
     description: "Enable Cilium’s Hubble, with relay and UI. Default: true."
     required: false
   wireguard:
-    description: "Encrypt pod traffic with WireGuard. Default: `true`, or `false` with `mesh: tailscale`."
+    description: "Encrypt pod traffic with WireGuard. Default: `true`, or `false` with Tailscale."
     required: false
   cilium-values:
     description: Helm values or a HelmChartConfig for rke2-cilium, as YAML or a file path.

@@ -28,7 +28,7 @@ inputs:
     description: "Whether to `refuse` or `warn` if your own machine is too small. Servers need 4 cores, 8 GB of memory and 50 GB of disk; agents need 2, 4 and 20. Default: refuse."
     required: false
   machine-network:
-    description: "IPv4 range for traffic between your own machines. With `mesh: tailscale`, nodes use their tailnet addresses instead. Default: the network of each machine’s default route."
+    description: "IPv4 range for traffic between your own machines. With Tailscale, nodes use their tailnet addresses instead. Default: the network of each machine’s default route."
     required: false
   mesh:
     description: "How your own machines connect: directly (`none`) or through `tailscale`. Default: `none`, or `tailscale` with `topology: edge`."
@@ -235,7 +235,7 @@ inputs:
     description: "Enable Cilium’s Hubble, with relay and UI. Default: true."
     required: false
   wireguard:
-    description: "Encrypt pod traffic with WireGuard. Default: `true`, or `false` with `mesh: tailscale`."
+    description: "Encrypt pod traffic with WireGuard. Default: `true`, or `false` with Tailscale."
     required: false
   cilium-values:
     description: Helm values or a HelmChartConfig for rke2-cilium, as YAML or a file path.

@@ -37,7 +37,7 @@ inputs:
     description: Taints for agents, as key=value:Effect.
     required: false
   wireguard:
-    description: "Encrypt pod traffic with WireGuard. Default: `true`, or `false` with `mesh: tailscale`."
+    description: "Encrypt pod traffic with WireGuard. Default: `true`, or `false` with Tailscale."
     required: false
   instance-ids:
     description: Ids of all the EC2 instances or managed nodes (mi-…) of a cluster. Use them instead of `cluster-name` to verify any RKE2 cluster.
