@@ -196,6 +196,8 @@ export function concernsOf(one: ComponentProblem): Concern[] {
     blocked: /sandbox|network/i.test(one.why) ? ['rke2-cilium', 'containerd'] : ['admission'],
   }
   if (one.state === 'denied') return ['policies', 'rke2-cilium']
+  // Its ready pods run with the nodes' settings too. They may still have the chart's earlier values.
+  if (!one.isDown && one.state !== 'unscheduled') return compact([one.release])
   const before = isNetwork(one) ? NEEDED_BY_CILIUM : []
   return compact([one.release, isDns(one) && 'dns', ...(beside[one.state] ?? []), ...before])
 }

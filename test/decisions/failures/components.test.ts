@@ -74,3 +74,9 @@ test.each([FAILED_CHART, aTrouble()])('$name, whose pod can’t be created, has 
   const blocked = { ...one, state: 'blocked', why: 'Error creating: failed calling webhook' }
   expect(remedyOf(blocked)).toMatch(/^For its events, run kubectl -n kube-system events --types=Warning/)
 })
+
+test('if its pods work on other nodes, only a chart’s own values are suspects for one that isn’t ready', () => {
+  expect(concernsOf(aTrouble({ state: 'unready', isDown: false }))).toEqual(['rke2-traefik'])
+  // Room for one more pod does depend on the kubelet's settings.
+  expect(concernsOf(aTrouble({ state: 'unscheduled', isDown: false }))).toContain('kubelet')
+})
