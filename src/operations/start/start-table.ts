@@ -237,7 +237,8 @@ export const START_TABLE: readonly (StartRow | StartGroup)[] = [
   },
   {
     name: 'dns',
-    description: 'waits for DNS and the configured charts; with `cloud: local`, for all of `kube-system`. `wait-for: nodes` skips it',
+    description:
+      'waits for DNS and the configured charts; with `cloud: local`, for all of `kube-system`. `wait-for: nodes` skips it',
     after: ['service-pool'],
     action: 'install-cilium',
     needsPods: true,
@@ -245,7 +246,8 @@ export const START_TABLE: readonly (StartRow | StartGroup)[] = [
   },
   {
     name: 'connect',
-    description: 'sets `KUBECONFIG` for the job’s next steps. On AWS, install-cilium does that only with `api-access`',
+    description:
+      'sets `KUBECONFIG` for the job’s next steps. On AWS, install-cilium does that only with `api-access`',
     after: ['check-cilium', 'dns'],
     action: 'install-cilium',
     phase: ({ connect }) => connect,
