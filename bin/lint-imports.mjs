@@ -5,14 +5,24 @@ import { root } from './set-up.mjs'
 /** The layers of `src`, the lowest first. A file imports from its own layer and from those before it, also types. */
 const LAYERS = ['runtime', 'decisions', 'platform', 'context', 'phases', 'verify', 'operations', 'entry']
 
+const IMPORT = /(?:from|import\(?) ?'(\.[^']+)'/g
+
 /**
- * The layer of a file of `src`, or undefined if it is in an unknown folder. A feature and `compat` have folders that are named after the layers.
+ * The layer of a file of `src`, or undefined if it is in an unknown folder. A feature has folders that are named after the layers.
  * Files directly in a feature are its operation, and an operation's `definition.ts` and `command.ts` are entry points.
+ * A migration is in the highest layer that it imports.
  */
 function layerOf(file) {
+  if (/^migrations\/[^/]+$/.test(file)) return highestImportedLayer(file)
   if (/\/(definition|command)\.ts$/.test(file) || !file.includes('/')) return 'entry'
   const [first, ...rest] = file.replace(/^(features\/[^/]+|compat)\//, '').split('/')
   return rest.length ? LAYERS.find((layer) => layer === first) : 'operations'
+}
+
+function highestImportedLayer(file) {
+  const text = file.endsWith('.ts') ? readFileSync(join(root, 'src', file), 'utf8') : ''
+  const imported = targetsOf(file, text, IMPORT).map(layerOf)
+  return LAYERS.findLast((layer) => imported.includes(layer)) ?? LAYERS[0]
 }
 
 const DOOR = 'context/destroy.ts'
@@ -132,7 +142,7 @@ const targetsOf = (file, text, pattern) =>
 export function directionFaults(file, text) {
   const rank = (one) => LAYERS.indexOf(layerOf(one))
   if (rank(file) < 0) return [`src/${file} is in none of the layers ${LAYERS.join(', ')}`]
-  return targetsOf(file, text, /(?:from|import\(?) ?'(\.[^']+)'/g)
+  return targetsOf(file, text, IMPORT)
     .filter((target) => rank(target) > rank(file))
     .map(
       (target) =>
@@ -146,7 +156,7 @@ const QUESTIONS = [
     what: 'whose machines these are',
     pattern: /\bisOwnMachine\b|(?:[mM]achines|instanceType)(?:'\])? [!=]== '(?:own|ec2)'|\('mi-'\)/,
     askedIn: [
-      /^platform\/machines\/|^phases\/machine-lifecycle\.ts$|^decisions\/state\/nodes\.ts$|^compat\//,
+      /^platform\/machines\/|^phases\/machine-lifecycle\.ts$|^decisions\/state\/nodes\.ts$|^(compat|migrations)\//,
       // Rules for which settings may be combined name the setting.
       /^decisions\/settings\/|(\/decisions|^decisions\/balancer)\/[\w-]+-faults\.ts$/,
     ],

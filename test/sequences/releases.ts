@@ -60,7 +60,7 @@ export async function recordReleases(): Promise<void> {
     const { run, account, close } = await play({ program: await loadRelease(name.replace(/-.*/, '')) })
     const { exitCode, text } = await run(line)
     if (exitCode !== 0) throw new Error(`${name}: ${text}`)
-    writeRecording(account, name)
+    writeRecording(account, name, [line])
     close()
   }
 }

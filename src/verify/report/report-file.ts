@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { withCurrentFields } from '../../compat/verify/earlier-report.ts'
+import { withCurrentFields } from '../../migrations/report-fields.ts'
 import { parseJson } from '../../runtime/parse-json.ts'
 import { readTextFile } from '../../runtime/read-text-file.ts'
 import { type Report, reportSchema } from './report.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals'
-import { withCurrentFields } from '../../src/compat/verify/earlier-report.ts'
+import { withCurrentFields } from '../../src/migrations/report-fields.ts'
 import { reportFile } from '../../src/verify/report/report-file.ts'
 
 test('a report that only says "not chosen" in words gets the field when it is read', () => {
