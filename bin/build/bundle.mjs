@@ -92,6 +92,7 @@ export async function bundle({ entry, file }) {
   })
   let atStart
   let inRuns
+  let inS3
   const { output } = await built.write({
     dir: dirname(file),
     format: 'esm',
@@ -99,7 +100,8 @@ export async function bundle({ entry, file }) {
     manualChunks: (id, { getModuleInfo }) => {
       atStart ??= reachedFrom(resolvePath(entry), getModuleInfo)
       inRuns ??= reachedFrom(resolvePath('src/entry/all-operations.ts'), getModuleInfo, { later: true })
-      return atStart.has(id) ? 'actions' : inRuns.has(id) ? 'runs' : 'cli'
+      inS3 ??= reachedFrom(resolvePath('src/platform/aws/s3-sdk.ts'), getModuleInfo)
+      return atStart.has(id) ? 'actions' : inRuns.has(id) ? 'runs' : inS3.has(id) ? 's3' : 'cli'
     },
   })
   await built.close()
@@ -110,20 +112,20 @@ export async function bundle({ entry, file }) {
   )
 }
 
-/** The modules that are loaded with a module; with `later`, also its dynamic imports, except the commands of the command line. */
+/** The modules that are loaded with a module; with `later`, also its dynamic imports, except the command line's commands and S3's client. */
 function reachedFrom(entry, getModuleInfo, { later = false, reached = new Set() } = {}) {
   if (reached.has(entry)) return reached
   reached.add(entry)
   const { importedIds = [], dynamicallyImportedIds = [] } = getModuleInfo(entry) ?? {}
   for (const id of [
     ...importedIds,
-    ...(later ? dynamicallyImportedIds.filter((one) => !/command\.ts$/.test(one)) : []),
+    ...(later ? dynamicallyImportedIds.filter((one) => !/(command|s3-sdk)\.ts$/.test(one)) : []),
   ])
     reachedFrom(id, getModuleInfo, { later, reached })
   return reached
 }
 
-/** ncc packs the modules into two files: the one that the runner loads, and the one that is imported when a run begins. */
+/** ncc packs the modules into the file that the runner loads, and one for each chunk that is imported later. */
 export function packForRunner(module, directory) {
   const packed = `${dirname(module)}/ncc`
   rmSync(packed, { recursive: true, force: true })

@@ -60,13 +60,25 @@ test('a role without rights for S3 deletes clusters quietly, and warns only if t
   expect([names(), JSON.parse(outputs.residue).buckets]).toEqual([[], undefined])
 })
 
+const writeImageOfTwoParts = (directory: string) =>
+  writeArchive(join(directory, 'a.tar'), dockerFiles({ 'shop:pr': imageOf(['a'.repeat(8 << 20)]) }))
+
+test('Ctrl-C during load aborts the upload', async () => {
+  const { run, world, directory } = await running(`${ONE} --ttl 2h`)
+  const archive = writeImageOfTwoParts(directory)
+  const { interruptedAt } = await run(`load shop ${archive}`, { signal: 'SIGINT', at: /UploadPart/ })
+  expect(interruptedAt).toBe('UploadPart')
+  expect(world.buckets.get(BUCKET)?.uploads.size).toBe(0)
+  expect(world.buckets.get(BUCKET)?.objects.size).toBe(0)
+})
+
 // npm run bench -- kills tries every call.
 test.each([
   ['CreateBucket', 'down shop'],
   ['UploadPart', 'sweep'],
 ])('load is killed at %s, and %s leaves no bucket', async (call, cleanup) => {
   const { ok, run, wait, world, directory } = await running(`${ONE} --ttl 2h`)
-  const archive = writeArchive(join(directory, 'a.tar'), dockerFiles({ 'shop:pr': imageOf(['a']) }))
+  const archive = writeImageOfTwoParts(directory)
   const { interruptedAt } = await run(`load shop ${archive}`, { signal: 'SIGKILL', at: new RegExp(call) })
   expect([interruptedAt, world.buckets.has(BUCKET)]).toEqual([call, true])
   if (cleanup === 'sweep') await wait('3h')

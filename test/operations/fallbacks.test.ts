@@ -34,7 +34,7 @@ test('a cluster comes up without all optional calls, with one warning for each p
   const warnings = warningsOf(result)
   expect(warnings).toHaveLength(refused.length)
   for (const warning of warnings)
-    expect(warning).toMatch(/: ([A-Z]\w+|GET \S+) failed with NeverSeenBefore \(HTTP 40\d.*: nobody has/)
+    expect(warning).toMatch(/: [A-Z]\w+ failed with NeverSeenBefore \(HTTP 40\d.*: nobody has/)
   expect(await leftovers()).toEqual([])
 })
 
@@ -92,8 +92,12 @@ test('a new bucket that S3 denies for a while is still used', async () => {
 })
 
 test.each([
-  ['CreateBucket is refused', (faults) => faults.inject(refusalOf('CreateBucket')), /PUT failed with Never/],
-  ['UploadPart is refused', (faults) => faults.inject(refusalOf('UploadPart')), /PUT \?partNumber failed/],
+  [
+    'CreateBucket is refused',
+    (faults) => faults.inject(refusalOf('CreateBucket')),
+    /CreateBucket failed with Never/,
+  ],
+  ['PutObject is refused', (faults) => faults.inject(refusalOf('PutObject')), /PutObject failed/],
   ['the tags never show', (faults) => faults.inject({ name: 'bucket-without-tags', count: 1 }), /its tags/],
   [
     'the URL is too large',

@@ -1,6 +1,6 @@
 import { type S3Location, s3Url } from '../../decisions/values/s3-url.ts'
+import type { S3Context } from '../../platform/aws/call-s3.ts'
 import { listObjects } from '../../platform/aws/s3.ts'
-import type { S3Context } from '../../platform/aws/s3-request.ts'
 import { UserError } from '../../runtime/errors.ts'
 import { type StoredFile, snapshotsIn, takenAt } from './decisions/backup-record.ts'
 

@@ -44,7 +44,7 @@ const ATTEMPTS = 6
 const ANSWER_SECONDS = 60
 
 /** What all clients have in common. Clients with the same result share their connections and credentials. */
-function clientConfig(region: string, seconds: number, connectSeconds: number) {
+export function clientConfig(region: string, seconds = ANSWER_SECONDS, connectSeconds = 5) {
   const { endpoint } = currentAccount()
   const handler = requestHandler(seconds, connectSeconds)
   return {
@@ -65,7 +65,7 @@ export function awsClients(
     answerSeconds = ANSWER_SECONDS,
   }: { clock?: Clock; signal?: AbortSignal; answerSeconds?: number } = {},
 ): AwsClients {
-  const common = { ...clientConfig(region, answerSeconds, 5), maxAttempts: ATTEMPTS }
+  const common = { ...clientConfig(region, answerSeconds), maxAttempts: ATTEMPTS }
   const clients = {
     ec2: new EC2Client(common),
     elb: new ElasticLoadBalancingV2Client(common),
@@ -136,7 +136,7 @@ const refuseWebPages: RequestMiddleware = (next) => async (call) => {
 // Short timeouts for calls that a run can do without: if the network blocks them, they must not delay it.
 const optionalClientConfig = (region: string) => ({ ...clientConfig(region, 10, 3), maxAttempts: 2 })
 
-function withOperationNames<Client extends PricingClient | ServiceQuotasClient>(client: Client): Client {
+export function withOperationNames<Client extends { middlewareStack: unknown }>(client: Client): Client {
   const stack = client.middlewareStack as { add(middleware: Middleware, options: object): void }
   stack.add(nameOperation, { step: 'initialize', name: 'nameOperation' })
   return client

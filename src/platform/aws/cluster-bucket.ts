@@ -1,4 +1,3 @@
-import { text } from 'node:stream/consumers'
 import {
   BUCKET_FOLDER,
   BUCKET_PREFIX,
@@ -9,13 +8,13 @@ import { type Tags, tagKeys, timeTag } from '../../decisions/state/tags.ts'
 import type { S3Location } from '../../decisions/values/s3-url.ts'
 import { UserError } from '../../runtime/errors.ts'
 import { step } from '../../runtime/next-step.ts'
+import { bucketInput, callS3, loadS3, markBucketNew, type S3Context } from './call-s3.ts'
 import { awsCode, ignoreErrors } from './errors.ts'
 import { canFallBack, describeFailedCall, warnOfFallback } from './fallback.ts'
 import { callerIdentity } from './identity.ts'
 import { retryOutage } from './retry.ts'
 import { deleteObject, listObjects } from './s3.ts'
-import { callS3, elements, markBucketNew, type S3Context, textOf, toXml } from './s3-request.ts'
-import { abortUploads } from './s3-upload.ts'
+import { tagList, tagsOf } from './tag-list.ts'
 
 /** Where a cluster's bucket is, if it has one. */
 export async function locateBucket({ aws }: S3Context, cluster: string): Promise<S3Location> {
@@ -32,13 +31,10 @@ export async function fetchBucketTags(
   bucket: S3Location,
   retrySeconds = 30,
 ): Promise<Tags | undefined> {
-  const call = callS3(context, bucket, { query: { tagging: '' }, retrySeconds }, text)
-  const xml = await ignoreErrors(
-    ['NoSuchBucket'],
-    ignoreErrors(['NoSuchTagSet'], call).then((found) => found ?? ''),
-  )
-  if (xml === undefined) return undefined
-  return Object.fromEntries(elements(xml, 'Tag').map((tag) => [textOf(tag, 'Key'), textOf(tag, 'Value')]))
+  const { GetBucketTaggingCommand } = await loadS3()
+  const call = callS3(context, bucket, new GetBucketTaggingCommand(bucketInput(bucket)), retrySeconds)
+  const tags = ignoreErrors(['NoSuchTagSet'], call).then((found) => tagsOf(found?.TagSet))
+  return ignoreErrors(['NoSuchBucket'], tags)
 }
 
 /**
@@ -80,8 +76,7 @@ async function createTagged(
     return await retryOutage(context, `the new bucket ${bucket.bucket}`, fetchVisible, isLate)
   } catch (error) {
     if (!canFallBack(error, context.signal)) throw error
-    const deletion = callS3(context, bucket, { method: 'DELETE' }, text)
-    await ignoreErrors(['NoSuchBucket'], deletion).catch((cause: unknown) =>
+    await ignoreErrors(['NoSuchBucket'], deleteEmptyBucket(context, bucket)).catch((cause: unknown) =>
       context.log.warning(
         `the empty bucket ${bucket.bucket} may lack its tags, and could not be deleted: ${describeFailedCall(cause)}. Run aws s3 rb s3://${bucket.bucket}`,
       ),
@@ -93,18 +88,21 @@ async function createTagged(
 class NotVisibleError extends Error {}
 
 async function createBucket(context: S3Context, bucket: S3Location, given: Tags): Promise<void> {
-  const { aws, clock } = context
+  const { CreateBucketCommand } = await loadS3()
   // A cluster expires with the last of its resources. So the bucket keeps no cluster alive, and its tag needs no update.
-  const tags = { ...given, [tagKeys.expiresAt]: timeTag(clock.now()) }
-  const list = Object.entries(tags).map(([Key, Value]) => `<Tag>${toXml({ Key, Value })}</Tag>`)
-  // S3 refuses its default region as a constraint.
-  const region = aws.region === 'us-east-1' ? '' : toXml({ LocationConstraint: aws.region })
-  const body = `<CreateBucketConfiguration xmlns="http://s3.amazonaws.com/doc/2006-03-01/">${region}<Tags>${list.join('')}</Tags></CreateBucketConfiguration>`
-  const headers = { 'x-amz-bucket-namespace': 'account-regional' }
-  await ignoreErrors(
-    ['BucketAlreadyOwnedByYou'],
-    callS3(context, bucket, { method: 'PUT', headers, body }, text),
-  )
+  const tags = { ...given, [tagKeys.expiresAt]: timeTag(context.clock.now()) }
+  // The SDK adds the region.
+  const command = new CreateBucketCommand({
+    Bucket: bucket.bucket,
+    BucketNamespace: 'account-regional',
+    CreateBucketConfiguration: { Tags: tagList(tags) },
+  })
+  await ignoreErrors(['BucketAlreadyOwnedByYou'], callS3(context, bucket, command))
+}
+
+async function deleteEmptyBucket(context: S3Context, bucket: S3Location): Promise<void> {
+  const { DeleteBucketCommand } = await loadS3()
+  await callS3(context, bucket, new DeleteBucketCommand(bucketInput(bucket)))
 }
 
 /** A bucket that is named after a cluster, with the time of its creation in milliseconds since the epoch. */
@@ -117,13 +115,25 @@ export interface ListedBucket {
 export async function listBuckets(context: S3Context, retrySeconds: number): Promise<ListedBucket[]> {
   const { region, sts } = context.aws
   const { account } = await callerIdentity(sts)
+  const { ListBucketsCommand } = await loadS3()
   // One page has 10,000 buckets.
-  const request = { query: { prefix: BUCKET_PREFIX, 'bucket-region': region }, retrySeconds }
-  const listed = await callS3(context, { bucket: '', key: '' }, request, text)
-  return elements(listed, 'Bucket').flatMap((bucket) => {
-    const cluster = clusterOfBucket(textOf(bucket, 'Name'), { account, region })
-    return cluster ? { cluster, createdAt: Date.parse(textOf(bucket, 'CreationDate')) } : []
+  const command = new ListBucketsCommand({ Prefix: BUCKET_PREFIX, BucketRegion: region })
+  const { Buckets = [] } = await callS3(context, { bucket: '', key: '' }, command, retrySeconds)
+  return Buckets.flatMap(({ Name = '', CreationDate }) => {
+    const cluster = clusterOfBucket(Name, { account, region })
+    return cluster ? { cluster, createdAt: Number(CreationDate) } : []
   })
+}
+
+/** Aborts the unfinished uploads whose keys begin with `key`, at most 1,000. */
+async function abortUploads(context: S3Context, folder: S3Location): Promise<void> {
+  const { AbortMultipartUploadCommand, ListMultipartUploadsCommand } = await loadS3()
+  const list = new ListMultipartUploadsCommand({ ...bucketInput(folder), Prefix: folder.key })
+  const { Uploads = [] } = await callS3(context, { ...folder, key: '' }, list)
+  for (const { Key = '', UploadId } of Uploads) {
+    const abort = new AbortMultipartUploadCommand({ ...bucketInput(folder), Key, UploadId })
+    await ignoreErrors(['NoSuchUpload'], callS3(context, { ...folder, key: Key }, abort))
+  }
 }
 
 /**
@@ -148,7 +158,7 @@ export async function deleteClusterBucket(
       warnOfFallback(context, 'unfinished uploads are deleted with their bucket', describeFailedCall(error))
     })
     for (const { key } of await listFiles()) await deleteObject(context, { ...bucket, key })
-    await callS3(context, bucket, { method: 'DELETE' }, text)
+    await deleteEmptyBucket(context, bucket)
     return true
   } catch (error) {
     if (awsCode(error) === 'NoSuchBucket') return true

@@ -1,14 +1,15 @@
-import type { IncomingMessage } from 'node:http'
-import { text } from 'node:stream/consumers'
+import type { Readable } from 'node:stream'
 import type { S3Location } from '../../decisions/values/s3-url.ts'
 import type { StoredFile } from '../../features/backups/decisions/backup-record.ts'
+import { bucketInput, bucketRegion, callS3, loadS3, retryS3, type S3Context, sendOnce } from './call-s3.ts'
 import { awsCode, ignoreErrors } from './errors.ts'
-import { callS3, elements, presign, type S3Context, textOf } from './s3-request.ts'
 
 // Each function throws a UserError if S3 refuses, or keeps failing.
 
 /** Whether a policy forbids the request: that of the role, the bucket, its key, a VPC endpoint or the organization. */
 export const isDenied = (error: unknown): boolean => awsCode(error) === 'AccessDenied'
+
+export const objectInput = (location: S3Location) => ({ ...bucketInput(location), Key: location.key })
 
 /** The files and folders whose keys begin with `key`, down to the next slash, or with `recursive` all files. */
 export async function listObjects(
@@ -16,60 +17,56 @@ export async function listObjects(
   location: S3Location,
   { recursive = false } = {},
 ): Promise<{ files: StoredFile[]; folders: string[] }> {
-  let pages = ''
-  let next = ''
+  const { ListObjectsV2Command } = await loadS3()
+  const input = { ...bucketInput(location), Prefix: location.key, Delimiter: recursive ? undefined : '/' }
+  const files: StoredFile[] = []
+  const folders: string[] = []
+  let next: string | undefined
   do {
-    const query = {
-      'list-type': '2',
-      prefix: location.key,
-      ...(!recursive && { delimiter: '/' }),
-      ...(next && { 'continuation-token': next }),
-    }
-    const page = await callS3(context, { ...location, key: '' }, { query }, text)
-    pages += page
-    next = textOf(page, 'NextContinuationToken')
+    const command = new ListObjectsV2Command({ ...input, ContinuationToken: next })
+    const page = await callS3(context, { ...location, key: '' }, command)
+    for (const { Key = '', LastModified, Size = 0 } of page.Contents ?? [])
+      files.push({ key: Key, modifiedAt: Number(LastModified), bytes: Size })
+    for (const { Prefix = '' } of page.CommonPrefixes ?? []) folders.push(Prefix)
+    next = page.NextContinuationToken
   } while (next)
-  return {
-    files: elements(pages, 'Contents').map((item) => ({
-      key: textOf(item, 'Key'),
-      modifiedAt: Date.parse(textOf(item, 'LastModified')),
-      bytes: Number(textOf(item, 'Size')),
-    })),
-    folders: elements(pages, 'CommonPrefixes').map((item) => textOf(item, 'Prefix')),
-  }
+  return { files, folders }
 }
 
 /** Passes an object to `consume`, and again if the connection breaks. */
-export const getObject = <T>(
+export async function getObject<T>(
   context: S3Context,
   location: S3Location,
-  consume: (body: IncomingMessage) => Promise<T>,
-): Promise<T> => callS3(context, location, {}, consume)
+  consume: (body: Readable) => Promise<T>,
+): Promise<T> {
+  const { GetObjectCommand } = await loadS3()
+  return retryS3(context, location, async () => {
+    const { Body } = await sendOnce(context, location, new GetObjectCommand(objectInput(location)))
+    return consume(Body as Readable)
+  })
+}
 
 /** The size of an object; undefined if it does not exist. S3 says so only to callers that may list the bucket, and denies the others. */
-export const headObject = (
-  context: S3Context,
-  location: S3Location,
-): Promise<{ bytes: number } | undefined> =>
-  ignoreErrors(
-    ['NotFound'],
-    callS3(context, location, { method: 'HEAD' }, async (response) => {
-      response.resume()
-      return { bytes: Number(response.headers['content-length']) }
-    }),
-  )
+export async function headObject(context: S3Context, location: S3Location) {
+  const { HeadObjectCommand } = await loadS3()
+  const call = callS3(context, location, new HeadObjectCommand(objectInput(location)))
+  const found = await ignoreErrors(['NotFound'], call)
+  return found && { bytes: found.ContentLength }
+}
 
 /** Also succeeds if the object does not exist. */
 export async function deleteObject(context: S3Context, location: S3Location): Promise<void> {
-  await callS3(context, location, { method: 'DELETE' }, text)
+  const { DeleteObjectCommand } = await loadS3()
+  await callS3(context, location, new DeleteObjectCommand(objectInput(location)))
 }
 
 /**
  * A URL with which anybody reads the object with the caller's rights, for `seconds` or until the credentials expire. It is a secret, and is
  * masked. The bucket's region is known from an earlier request of this run. Nodes read the URL with lib/presigned.py.
  */
-export async function presignGet(context: S3Context, location: S3Location, seconds: number): Promise<string> {
-  const url = await presign(context.aws, location, seconds)
-  context.log.secret(url)
+export async function presignGet({ aws, log }: S3Context, location: S3Location, seconds: number) {
+  const { presign } = await loadS3()
+  const url = await presign(aws, bucketRegion(aws, location.bucket), location, seconds)
+  log.secret(url)
   return url
 }

@@ -1,8 +1,5 @@
-import { once } from 'node:events'
-import { request } from 'node:http'
 import { buffer } from 'node:stream/consumers'
-import { SSMClient } from '@aws-sdk/client-ssm'
-import { SignatureV4 } from '@smithy/signature-v4'
+import { S3 } from '@aws-sdk/client-s3'
 
 interface Account {
   readonly endpoint: string
@@ -10,50 +7,35 @@ interface Account {
   readonly secretAccessKey: string
 }
 
+/** A user's own client for a local cloud. It keeps no connection open, which would delay the end of a test. */
+export const userClient = ({ endpoint, ...credentials }: Account, region = 'eu-west-1') =>
+  new S3({
+    endpoint,
+    region,
+    credentials,
+    forcePathStyle: true,
+    requestHandler: { httpAgent: { keepAlive: false } },
+  })
+
 /** Creates a bucket in a local cloud, as its user would. */
-export async function createBucket(
-  { endpoint, ...credentials }: Account,
-  name: string,
-  region = 'eu-west-1',
-) {
-  const { sha256 } = new SSMClient({ region, credentials }).config
-  const signer = new SignatureV4({ service: 's3', region, credentials, sha256, uriEscapePath: false })
-  const call = async (method: string, key: string, body?: Buffer | string) => {
-    const url = new URL(`${endpoint}/${name}/${key}`)
-    const { protocol, hostname, host, pathname: path } = url
-    const query = Object.fromEntries(url.searchParams)
-    const { headers } = await signer.sign({
-      method,
-      protocol,
-      hostname,
-      path,
-      query,
-      body,
-      headers: { host },
-    })
-    // Not fetch, whose requests don't hold virtual time.
-    const [response] = await once(request(url, { method, headers, agent: false }).end(body), 'response')
-    const answer = await buffer(response)
-    if (response.statusCode >= 300) throw new Error(String(answer))
-    return answer
-  }
-  await call(
-    'PUT',
-    '',
-    `<CreateBucketConfiguration><LocationConstraint>${region}</LocationConstraint></CreateBucketConfiguration>`,
-  )
+export async function createBucket(account: Account, Bucket: string, region?: string) {
+  const s3 = userClient(account, region)
+  await s3.createBucket({ Bucket })
   return {
-    put: (key: string, body: Buffer | string) => call('PUT', key, body),
-    get: (key: string) => call('GET', key),
+    put: (Key: string, Body: Buffer | string) => s3.putObject({ Bucket, Key, Body }),
+    get: async (Key: string) => buffer((await s3.getObject({ Bucket, Key })).Body),
     /** Makes a KMS key the default, and refuses uploads that don't name it. */
     async demandKey() {
-      const rule = `<SSEAlgorithm>aws:kms</SSEAlgorithm><KMSMasterKeyID>${KMS_KEY}</KMSMasterKeyID>`
-      await call('PUT', '?encryption', rule)
-      await call('PUT', '?policy', DEMANDS_KMS)
+      const rule = {
+        ApplyServerSideEncryptionByDefault: { SSEAlgorithm: 'aws:kms', KMSMasterKeyID: KMS_KEY },
+      }
+      await s3.putBucketEncryption({ Bucket, ServerSideEncryptionConfiguration: { Rules: [rule] } })
+      await s3.putBucketPolicy({ Bucket, Policy: DEMANDS_KMS })
     },
-    keys: async (prefix: string) => [
-      ...(String(await call('GET', `?list-type=2&prefix=${prefix}`)).match(/(?<=<Key>)[^<]+/g) ?? []),
-    ],
+    async keys(Prefix: string) {
+      const { Contents = [] } = await s3.listObjectsV2({ Bucket, Prefix })
+      return Contents.map(({ Key }) => Key)
+    },
   }
 }
 

@@ -13,23 +13,24 @@ import {
 import { awsCode } from '../../../src/platform/aws/errors.ts'
 import { retryOutage } from '../../../src/platform/aws/retry.ts'
 import { getObject, headObject } from '../../../src/platform/aws/s3.ts'
-import { callS3 } from '../../../src/platform/aws/s3-request.ts'
-import { uploadObject } from '../../../src/platform/aws/s3-upload.ts'
+import { uploadObject } from '../../../src/platform/aws/upload-object.ts'
 import { systemClock } from '../../../src/runtime/clock.ts'
 import { silentLog } from '../../../src/runtime/log.ts'
+import { userClient } from '../../features/backups/test-bucket.ts'
 import { startMoto } from './moto-server.ts'
 
-test('our client for S3 creates, fills and deletes a cluster’s bucket in moto too', async () => {
+test('a cluster’s bucket is created, filled and deleted in moto too', async () => {
   const { endpoint, close } = await startMoto()
   try {
-    useAccount({ endpoint, credentials: { accessKeyId: 'testing', secretAccessKey: 'testing' } })
+    const credentials = { accessKeyId: 'testing', secretAccessKey: 'testing' }
+    useAccount({ endpoint, credentials })
+    const s3 = userClient({ endpoint, ...credentials })
     const { signal } = new AbortController()
     const context = { aws: awsClients('eu-west-1'), clock: systemClock, log: silentLog, signal }
     // Moto ignores the tags in CreateBucket.
-    const body =
-      '<Tagging><TagSet><Tag><Key>rke2-action:cluster</Key><Value>shop</Value></Tag></TagSet></Tagging>'
-    const bucket = await locateBucket(context, 'shop')
-    const tag = () => callS3(context, bucket, { method: 'PUT', query: { tagging: '' }, body }, buffer)
+    const Tagging = { TagSet: [{ Key: 'rke2-action:cluster', Value: 'shop' }] }
+    const { bucket: Bucket } = await locateBucket(context, 'shop')
+    const tag = () => s3.putBucketTagging({ Bucket, Tagging })
     const [created] = await Promise.all([
       ensureClusterBucket(context, 'shop', { 'rke2-action:cluster': 'shop' }),
       retryOutage(context, 'the bucket', tag, (error) => awsCode(error) === 'NoSuchBucket'),
@@ -41,7 +42,7 @@ test('our client for S3 creates, fills and deletes a cluster’s bucket in moto 
     await uploadObject(context, file, Readable.from([content]))
     expect(await headObject(context, file)).toEqual({ bytes: content.length })
     expect(content.equals(await getObject(context, file, buffer))).toBe(true)
-    await callS3(context, file, { method: 'POST', query: { uploads: '' }, body: '' }, buffer)
+    await s3.createMultipartUpload({ Bucket, Key: file.key })
     expect(await listBuckets(context, 5)).toEqual([{ cluster: 'shop', createdAt: expect.any(Number) }])
     expect(await deleteClusterBucket(context, 'shop')).toBe(true)
     expect(await listBuckets(context, 5)).toEqual([])

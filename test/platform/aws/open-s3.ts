@@ -58,6 +58,7 @@ export async function openS3() {
   if ('refused' in created) throw new Error(created.refused)
   return {
     ...{ world, context, directory, time },
+    account: { endpoint: server.endpoint, ...world.userKey },
     file: { ...created.folder, key: `${created.folder.key}/it's (a) file+.tar` },
     allowOnly: (...actions: string[]) => Object.assign(world, { userPolicy: allowing(...actions) }),
     inject: (kind: string, operation: string) =>

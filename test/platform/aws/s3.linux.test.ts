@@ -9,7 +9,7 @@ import { fetchSnapshot } from '../../../src/features/backups/platform/restore-sc
 import { awsClients } from '../../../src/platform/aws/clients.ts'
 import { writeSecret } from '../../../src/platform/aws/parameters.ts'
 import { presignGet } from '../../../src/platform/aws/s3.ts'
-import { uploadObject } from '../../../src/platform/aws/s3-upload.ts'
+import { uploadObject } from '../../../src/platform/aws/upload-object.ts'
 import { DEMANDS_KMS, KMS_KEY } from '../../features/backups/test-bucket.ts'
 import { BUCKET, chunksOf, openS3, sha256 } from './open-s3.ts'
 

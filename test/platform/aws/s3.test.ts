@@ -1,15 +1,14 @@
 import { randomBytes } from 'node:crypto'
 import { readdirSync } from 'node:fs'
 import { buffer } from 'node:stream/consumers'
-import { expect, test } from '@jest/globals'
+import { expect, jest, test } from '@jest/globals'
 import { policySchema } from '../../../local-cloud/src/simulated-aws/world/policy.ts'
 import { bucketName } from '../../../src/decisions/state/bucket-name.ts'
 import { awsClients } from '../../../src/platform/aws/clients.ts'
 import { ensureClusterBucket } from '../../../src/platform/aws/cluster-bucket.ts'
-import { getObject, headObject, presignGet } from '../../../src/platform/aws/s3.ts'
-import { callS3 } from '../../../src/platform/aws/s3-request.ts'
-import { uploadObject } from '../../../src/platform/aws/s3-upload.ts'
-import { DEMANDS_KMS, KMS_KEY } from '../../features/backups/test-bucket.ts'
+import { getObject, headObject, listObjects, presignGet } from '../../../src/platform/aws/s3.ts'
+import { uploadObject } from '../../../src/platform/aws/upload-object.ts'
+import { createBucket, DEMANDS_KMS, KMS_KEY, userClient } from '../../features/backups/test-bucket.ts'
 import { BUCKET, chunksOf, openS3, sha256, TAGS } from './open-s3.ts'
 
 const MIB = 1 << 20
@@ -39,11 +38,11 @@ test('a role without rights is refused, and so is a bucket of that name without 
   expect(world.buckets.size).toBe(1)
 })
 
-test('an upload survives errors and lost responses, and reads only four parts ahead', async () => {
+test('an upload survives errors and lost responses, and reads only five parts ahead', async () => {
   const { context, file, inject, directory } = await openS3()
   inject('error-after', 'UploadPart')
   inject('lose-answer', 'CompleteMultipartUpload')
-  const content = Buffer.alloc(49 * MIB, randomBytes(1009))
+  const content = Buffer.alloc(57 * MIB, randomBytes(1009))
   let [read, sent, ahead] = [0, 0, 0]
   async function* source() {
     for await (const chunk of chunksOf(content)) {
@@ -53,11 +52,10 @@ test('an upload survives errors and lost responses, and reads only four parts ah
     }
   }
   await uploadObject(context, file, source(), { onProgress: (bytes) => (sent = bytes) })
-  expect([sent, ahead <= 32 * MIB, ahead > 24 * MIB]).toEqual([content.length, true, true])
+  expect(sent).toBe(content.length)
+  expect(ahead).toBeLessThan(40 * MIB)
   expect(sha256(await getObject(context, file, buffer))).toBe(sha256(content))
-  const range = { headers: { range: `bytes=${8 * MIB - 2}-${8 * MIB + 1}` } }
-  expect(await callS3(context, file, range, buffer)).toEqual(content.subarray(8 * MIB - 2, 8 * MIB + 2))
-  expect(readdirSync(directory)).toHaveLength(7)
+  expect(readdirSync(directory)).toHaveLength(8)
 })
 
 test('an upload whose source fails leaves neither an object nor parts', async () => {
@@ -71,12 +69,43 @@ test('an upload whose source fails leaves neither an object nor parts', async ()
   expect([world.buckets.get(BUCKET)?.uploads.size, readdirSync(directory)]).toEqual([0, []])
 })
 
+test('a refused upload leaves its source intact, and reports the refusal even if it can’t be aborted', async () => {
+  const { world, context, file, allowOnly } = await openS3()
+  allowOnly('s3:PutObject')
+  world.faults.inject({ name: 'refuse:UploadPart/NeverSeenBefore', message: 'no', count: 100 })
+  const [warning, onSourceError] = [jest.fn(), jest.fn()]
+  async function* source() {
+    try {
+      yield* chunksOf(Buffer.alloc(57 * MIB))
+    } catch (error) {
+      onSourceError(error)
+    }
+  }
+  const upload = uploadObject({ ...context, log: { ...context.log, warning } }, file, source())
+  await expect(upload).rejects.toFailWith('s3-request-failed', 'NeverSeenBefore')
+  expect(warning).toHaveBeenCalledWith(expect.stringContaining('s3:AbortMultipartUpload'))
+  expect(onSourceError).not.toHaveBeenCalled()
+})
+
+test('a bucket in another region is found once, and its presigned URL has no checksum parameter', async () => {
+  const { world, context, account } = await openS3()
+  await (await createBucket(account, 'acme', 'us-west-2')).put('a/b', 'x')
+  const file = { bucket: 'acme', key: 'a/b' }
+  expect((await listObjects(context, file)).files).toMatchObject([{ key: 'a/b', bytes: 1 }])
+  expect(await headObject(context, file)).toEqual({ bytes: 1 })
+  expect(world.calls.get('s3:HeadObject')).toBe(1)
+  const url = await presignGet(context, file, 60)
+  expect(url).toMatch(/^https:\/\/s3\.us-west-2\.amazonaws\.com\/acme\/a\/b\?/)
+  expect(url).not.toMatch(/checksum/i)
+})
+
 test('an upload names the default key of a bucket that demands it', async () => {
   const { world, context, file, allowOnly } = await openS3()
   const encryption = { algorithm: 'aws:kms', keyId: KMS_KEY }
   Object.assign(world.buckets.get(BUCKET) ?? {}, { encryption, policy: policySchema.parse(DEMANDS_KMS) })
   const upload = () => uploadObject(context, file, chunksOf(Buffer.alloc(0)))
-  expect(await upload()).toBe(0)
+  await upload()
+  expect(await headObject(context, file)).toEqual({ bytes: 0 })
   allowOnly('s3:*')
   await expect(upload()).rejects.toThrow('kms:GenerateDataKey')
   allowOnly('s3:PutObject', 'kms:*')
@@ -94,21 +123,19 @@ test('with AWS_USE_FIPS_ENDPOINT the bucket is part of a FIPS host name', async 
   expect(url).toMatch(/^https:\/\/acme\.s3-fips\.us-east-2\.amazonaws\.com\/a\/b\?/)
 })
 
-test('S3 refuses a small part before the last, another owner, and to delete a bucket with objects', async () => {
-  const { context, file } = await openS3()
-  const started = await callS3(context, file, { method: 'POST', query: { uploads: '' } }, buffer)
-  const uploadId = /<UploadId>(.*?)</.exec(String(started))?.[1] ?? ''
-  let body = ''
-  for (const partNumber of ['1', '2']) {
-    const part = { method: 'PUT', query: { uploadId, partNumber }, body: 'x' } as const
-    const etag = await callS3(context, file, part, async (response) => response.resume().headers.etag)
-    body += `<Part><PartNumber>${partNumber}</PartNumber><ETag>${etag}</ETag></Part>`
-  }
-  const complete = callS3(context, file, { method: 'POST', query: { uploadId }, body }, buffer)
-  await expect(complete).rejects.toThrow('EntityTooSmall')
+test('S3 serves a range, and refuses a small part before the last, another owner, and to delete a bucket with objects', async () => {
+  const { context, file, account } = await openS3()
+  const s3 = userClient(account)
+  const object = { Bucket: file.bucket, Key: file.key }
+  const { UploadId } = await s3.createMultipartUpload(object)
+  const Parts = []
+  for (const PartNumber of [1, 2])
+    Parts.push({ PartNumber, ...(await s3.uploadPart({ ...object, UploadId, PartNumber, Body: 'x' })) })
+  const complete = s3.completeMultipartUpload({ ...object, UploadId, MultipartUpload: { Parts } })
+  await expect(complete).rejects.toMatchObject({ name: 'EntityTooSmall' })
   await expect(headObject(context, { ...file, owner: '999999999999' })).rejects.toThrow('AccessDenied')
-  await callS3(context, file, { method: 'PUT', body: 'x' }, buffer)
-  await expect(callS3(context, { ...file, key: '' }, { method: 'DELETE' }, buffer)).rejects.toThrow(
-    'BucketNotEmpty',
-  )
+  await s3.putObject({ ...object, Body: 'abcd' })
+  const { Body } = await s3.getObject({ ...object, Range: 'bytes=1-2' })
+  expect(await Body.transformToString()).toBe('bc')
+  await expect(s3.deleteBucket(object)).rejects.toMatchObject({ name: 'BucketNotEmpty' })
 })

@@ -18,11 +18,11 @@ export function answerIfS3(
   const sha256 = createHash('sha256').update(body).digest('hex')
   const reply = answerS3(world, { method, url, headers, body, sha256 }, caller, onCall)
   if (!reply) throw Object.assign(new Error('socket hang up'), { code: 'ECONNRESET' })
-  if (!reply.slice) return { status: 200, ...reply }
-  const content = Buffer.concat([reply.slice.content].flat() as Buffer[])
+  const { status = 200, slice } = reply
+  const content = slice ? Buffer.concat([slice.content].flat() as Buffer[]) : Buffer.from(reply.body ?? '')
   return {
-    status: 200,
+    status,
     headers: { ...reply.headers, 'content-length': String(content.length) },
-    body: content,
+    body: method === 'HEAD' ? '' : content,
   }
 }

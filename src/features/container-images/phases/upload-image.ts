@@ -6,7 +6,7 @@ import { parseS3Url, type S3Location, s3Url } from '../../../decisions/values/s3
 import { ensureClusterBucket } from '../../../platform/aws/cluster-bucket.ts'
 import { canFallBack, describeFailedCall } from '../../../platform/aws/fallback.ts'
 import { isDenied } from '../../../platform/aws/s3.ts'
-import { uploadObject } from '../../../platform/aws/s3-upload.ts'
+import { uploadObject } from '../../../platform/aws/upload-object.ts'
 import { DETAIL } from '../../../runtime/events.ts'
 import { settingOf } from '../../../runtime/next-step.ts'
 import { archiveLocation, formatMegabytes } from '../decisions/loaded-images.ts'

@@ -35,6 +35,8 @@ const validateRequest = (next: Next, { clientName = '', commandName = '' }) => {
   return async (call: { input: unknown }) => {
     // The SDK makes these requests by itself, to get credentials.
     if (clientName === 'SSOClient') return next(call)
+    // The local cloud has no model of S3, and checks its requests as they arrive.
+    if (clientName === 'S3Client') return next(call)
     const { inputFaults } = await validation()
     const operation = commandName.replace(/Command$/, '')
     const service = SERVICES[clientName]
