@@ -106,10 +106,17 @@ export const machines: readonly Permission[] = [
   ),
   ...on(
     ec2('instance'),
-    ['protect'],
-    'record what protect has switched on',
+    ['deploy', 'sweep', 'protect'],
+    'record how a machine is protected',
     ['ec2:CreateTags'],
     onlyTag(tagKeys.protection),
+  ),
+  ...on(
+    ec2('instance'),
+    ['deploy', 'sweep'],
+    'keep the disks at a shutdown, once a cluster is to last more than a day',
+    ['ec2:ModifyInstanceAttribute'],
+    onlyAttributes('instanceInitiatedShutdownBehavior'),
   ),
   ...on(
     ec2('instance'),

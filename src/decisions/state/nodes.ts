@@ -55,7 +55,9 @@ export interface ClusterNode {
   /** Whether its shutdown timer waits after a boot. */
   readonly timerWaits?: boolean
   readonly spot?: boolean
-  /** What `protect` has switched on, or has begun to. */
+  /** When EC2 first launched it, in milliseconds since the epoch. */
+  readonly launchedAt?: number
+  /** What we have switched on in EC2. A lock may only have begun. */
   readonly protection?: Protection
   /** A drill has powered it off and not started it again: the drill is running, or was killed. */
   readonly underDrill: boolean

@@ -39,7 +39,7 @@ export const tagKeys = {
   nodePrefix: 'rke2-action:node-prefix',
   /** On a machine whose shutdown timer waits after a boot, so that a run can move it. The timer of a machine without this tag doesn't. */
   timerWaits: 'rke2-action:timer-waits',
-  /** On a machine: what `protect` has switched on in EC2. Only that is switched off again. */
+  /** On a machine: what `protect` or a long lifetime has switched on in EC2. Only that is switched off again. */
   protection: 'rke2-action:protection',
   /** On the join token: the run that `teardown: on-failure` may delete the cluster for, as it did not work before. */
   startedBy: 'rke2-action:started-by',

@@ -5,6 +5,7 @@ import { withRunningVersions } from '../../context/running-versions.ts'
 import { type RecoveryPlan, recoveryPlan } from '../../decisions/recovery/recovery-plan.ts'
 import { describeLoss, describeRecovery } from '../../decisions/recovery/recovery-text.ts'
 import { passOnImages } from '../../features/container-images/phases/load-images.ts'
+import { confirmProtection } from '../../phases/lifetime/ensure-protection.ts'
 import { sourceFor } from '../../platform/machines/find-machines.ts'
 import type { ActionIo } from '../../runtime/define-action.ts'
 import { UserError } from '../../runtime/errors.ts'
@@ -68,6 +69,7 @@ async function recoverCluster(inputs: RecoverInputs, io: ActionIo): Promise<void
         passOnImages(),
       ],
       verify: inputs,
+      onSuccess: confirmProtection,
     }),
   }
   const { steps } = await operate(recover, { ...inputs, 'dry-run': dryRun || !confirm }, io)

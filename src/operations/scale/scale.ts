@@ -11,6 +11,7 @@ import { passOnImages } from '../../features/container-images/phases/load-images
 import { installCilium } from '../../phases/install-cilium.ts'
 import { findReadyServer } from '../../phases/join-agents.ts'
 import { readSurvivingNodes } from '../../phases/known-clusters.ts'
+import { confirmProtection } from '../../phases/lifetime/ensure-protection.ts'
 import { lifecycleFor } from '../../phases/machine-lifecycle.ts'
 import { probePlacement } from '../../phases/nodes/read-placement.ts'
 import { listRisks } from '../../phases/nodes/vacate-node.ts'
@@ -65,12 +66,13 @@ export const scale: Operation<ScaleInputs, Plan & CheckedPlan> = {
     const phases = [(context: Context) => scaleCluster(context, plan, inputs['drain-timeout'])]
     if (plan.steps.length && !plan.readyServer)
       log.warning('no server is healthy, so the impact on users is not measured')
-    if (!plan.steps.length || !plan.readyServer) return { phases }
+    if (!plan.steps.length || !plan.readyServer) return { phases, onSuccess: confirmProtection }
     const paths = { 'report-path': inputs['report-path'] ?? join(tempDirectory, 'scale-report.json') }
     const guard = guardPaths([...plan.remove, ...plan.joining])
     return {
       phases: [guard.before],
       checkChange: guard.after,
+      onSuccess: confirmProtection,
       change: { name: 'scale', phases, writer: plan.readyServer, leaving: plan.remove, inputs, paths },
     }
   },

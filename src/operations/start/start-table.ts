@@ -14,6 +14,7 @@ import { checkCilium } from '../../phases/cilium/check-cilium.ts'
 import { installCilium } from '../../phases/install-cilium.ts'
 import { joinAgents } from '../../phases/join-agents.ts'
 import { joinServers } from '../../phases/join-servers.ts'
+import { confirmProtection } from '../../phases/lifetime/ensure-protection.ts'
 import { endCordons, warnAboutEmptyVolumes } from '../../phases/nodes/earlier-runs.ts'
 import { startOthers } from '../../phases/nodes/start-others.ts'
 import { provisionNodes } from '../../phases/provision-nodes.ts'
@@ -172,10 +173,18 @@ export const START_TABLE: readonly (StartRow | StartGroup)[] = [
       },
     ],
   },
+  // After the join, so that a role which may not protect machines can still repair the cluster.
+  {
+    name: 'protect',
+    description: 'fails unless EC2 protects the machines as `protect` or a lifetime of over a day requires',
+    after: ['join', 'copy'],
+    action: 'provision-nodes',
+    phase: () => confirmProtection,
+  },
   {
     name: 'publish-ports',
     description: 'opens the ports of `expose` on the runner, with `cloud: local`',
-    after: ['join', 'copy'],
+    after: ['protect'],
     action: 'provision-nodes',
     phase: () => publishPorts,
   },

@@ -34,6 +34,7 @@ import { findObstacle } from '../../phases/leftovers/locks.ts'
 import { findRemains, isKept, warnAboutRemains } from '../../phases/leftovers/remains.ts'
 import type { Scope } from '../../phases/leftovers/scope.ts'
 import { describeMissed, moveTimers } from '../../phases/lifetime/ensure-expiry.ts'
+import { keepDisks } from '../../phases/lifetime/ensure-protection.ts'
 import { costSoFar } from '../../phases/plan/estimate-cost.ts'
 import { fetchScope, planDoubtful, prepareDeletion, removeCluster } from '../../phases/teardown.ts'
 import { findOrigin } from '../../platform/aws/cluster-origin.ts'
@@ -220,6 +221,8 @@ async function keepMachines(
   const script = permitExpiry({ from: expiresAt, to: heldUntil }).script(heldUntil)
   const missed = await moveTimers({ ...context, runner }, nodes, script)
   for (const fault of describeMissed(missed)) context.log.warning(fault)
+  const gap = await keepDisks(context, nodes, heldUntil)
+  if (gap) context.log.warning(`${name} is held, but ${gap.missing}. ${gap.remedy}`)
   const moved = nodes.length - missed.length
   if (moved)
     context.log.info(

@@ -1,5 +1,6 @@
 import type { Context } from '../../context/context.ts'
 import { awaitWithinTimeout } from '../../context/retry-until-visible.ts'
+import { startAdvice } from '../../decisions/failures/stopped-machines.ts'
 import type { RunningNode } from '../../decisions/machines/upgrade-plan.ts'
 import { type ClusterNode, nodeNamesOf } from '../../decisions/state/nodes.ts'
 import { awaitRegistered } from '../../phases/nodes/await-agents.ts'
@@ -111,6 +112,12 @@ async function awaitTargets(context: Context): Promise<void> {
  */
 export async function readRunning(context: Context): Promise<RunningNode[]> {
   const { servers, agents } = await context.nodes()
+  const stopped = servers.filter(({ state }) => state.startsWith('stop'))
+  if (stopped.length)
+    throw new UserError(`${formatNames(nodeNamesOf(stopped))}: the machine is not running`, {
+      code: 'machine-stopped',
+      hint: startAdvice(stopped),
+    })
   const answers = answersOf(await context.runner.run(runningNodes(), servers))
   const versions = new Map(
     (answers[0]?.groups ?? []).flatMap(({ version, names }) => names.map((name) => [name, version])),

@@ -13,6 +13,7 @@ import { routeTailnet } from '../../features/own-machines/phases/join-tailnet.ts
 import { returnToBalancer } from '../../phases/balancer/out-of-balancer.ts'
 import { findReadyServer } from '../../phases/join-agents.ts'
 import { readSurvivingNodes } from '../../phases/known-clusters.ts'
+import { confirmProtection } from '../../phases/lifetime/ensure-protection.ts'
 import { uncordonNodes } from '../../phases/nodes/drain-node.ts'
 import { certificateNames, storePolicies } from '../../phases/nodes/install-on.ts'
 import { readPlacement } from '../../phases/nodes/read-placement.ts'
@@ -86,6 +87,7 @@ export const upgrade: Operation<
     const renewKubeconfig = (context: Context) => ensureKubeconfig(context, writer)
     const settle = (context: Context) => storeSettings(context, context.changes?.afterRestart)
     const first: Phases = [
+      confirmProtection,
       routeTailnet,
       // An upgrade that was killed may have left a cordon, or a server outside the load balancer.
       (context) => uncordonNodes(context, writer),

@@ -2,13 +2,15 @@ import type { Context } from '../../context/context.ts'
 import { retryUntilVisible } from '../../context/retry-until-visible.ts'
 import { NEVER } from '../../decisions/state/expiry.ts'
 import {
+  allNodes,
   type ClusterNode,
   idsOf,
   isLockedByUs,
   nodeNamesOf,
   type Protection,
 } from '../../decisions/state/nodes.ts'
-import { tagKeys } from '../../decisions/state/tags.ts'
+import { stopsOnShutdown } from '../../decisions/state/shutdown.ts'
+import { latestTime, tagKeys } from '../../decisions/state/tags.ts'
 import { awsCode, ignoreErrors } from '../../platform/aws/errors.ts'
 import {
   fetchProtection,
@@ -18,68 +20,124 @@ import {
   setShutdownBehavior,
 } from '../../platform/aws/instance-protection.ts'
 import { tagResources } from '../../platform/aws/leftovers.ts'
-import { firstLineOf } from '../../runtime/errors.ts'
+import { sourceOf } from '../../platform/machines/find-machines.ts'
+import { firstLineOf, UserError } from '../../runtime/errors.ts'
 import { formatNames } from '../../runtime/name-ranges.ts'
 import { thisStep } from '../../runtime/next-step.ts'
 
+type Ec2Context = Pick<Context, 'aws' | 'clock' | 'log' | 'signal'>
+
+/** What EC2 has refused to protect, and what to do about it. */
+interface Gap {
+  readonly missing: string
+  readonly remedy: string
+}
+
 /**
- * Gives EC2 instances the protection of their cluster, or lifts what `protect` has set. A refusal by EC2 is only a warning, because the cluster
- * works without the protection.
+ * Gives EC2 instances the protection that their cluster's lifetime calls for.
  * @param expiresAt the cluster's expiry, in milliseconds since the epoch
+ * @returns what EC2 has refused. That must not hold up a repair, so `confirmProtection` fails the run later
  */
 export async function ensureProtection(
   context: Context,
   nodes: readonly ClusterNode[],
   expiresAt: number,
-): Promise<void> {
-  if (expiresAt !== NEVER) return await unprotect(context, nodes)
-  const staying = nodes.filter(({ leaving }) => !leaving)
-  const spot = staying.filter((node) => node.spot)
-  if (spot.length)
-    context.log.warning(
-      `EC2 can’t protect spot instances, so a shutdown, a termination or an interruption deletes ${namesOf(spot)}`,
+): Promise<Gap | undefined> {
+  const gap = await keepDisks(context, nodes, withHold(context, expiresAt))
+  return expiresAt === NEVER ? await protect(context, nodes.filter(isProtectable)) : gap
+}
+
+const withHold = ({ changes }: Context, expiresAt: number) =>
+  latestTime(expiresAt, changes?.view.heldUntil ?? Number.NaN)
+
+/** Protects all machines of the cluster, and lifts what its lifetime no longer calls for. @throws UserError if EC2 refuses that */
+export async function confirmProtection(context: Context): Promise<void> {
+  const { changes, log, spec } = context
+  const nodes = allNodes(await context.nodes()).filter((node) => sourceOf(node).hasTimers)
+  const expiresAt =
+    changes?.expiresAt ??
+    nodes.map((node) => node.expiresAt).reduce(latestTime, changes?.view.expiresAt ?? Number.NaN)
+  const spot = nodes.filter((node) => node.spot && !node.leaving)
+  if (expiresAt === NEVER && spot.length)
+    log.warning(
+      `EC2 can’t protect spot instances, so a shutdown, a termination or an interruption deletes ${listNames(spot)}`,
     )
-  await protect(
-    context,
-    staying.filter((node) => !node.spot),
+  if (expiresAt !== NEVER)
+    await unprotect(context, nodes, isLongLived(context, nodes, withHold(context, expiresAt)))
+  const gap = await ensureProtection(context, nodes, expiresAt)
+  if (!gap) return
+  const lifetime = expiresAt === NEVER ? 'does not expire' : 'lasts more than a day'
+  throw new UserError(`${spec.clusterName} ${lifetime}, but ${gap.missing}`, {
+    code: 'protection-refused',
+    hint: gap.remedy,
+  })
+}
+
+/** Lets the machines survive a shutdown, if they are to last until `end` and that is more than a day. */
+export async function keepDisks(
+  context: Ec2Context,
+  nodes: readonly ClusterNode[],
+  end: number,
+): Promise<Gap | undefined> {
+  if (!isLongLived(context, nodes, end)) return undefined
+  const unprotected = nodes.filter((node) => isProtectable(node) && !node.protection)
+  const refused = await changeEach(context, unprotected, async (node) => {
+    await setShutdownBehavior(context.aws.ec2, node.instanceId, 'stop')
+    await mark(context, node, 'shutdown')
+  })
+  return (
+    refused && {
+      missing: `a shutdown still deletes ${listNames(refused.nodes)}`,
+      remedy: describeRemedy(refused, 'this release’s policies'),
+    }
   )
 }
 
-const namesOf = (nodes: readonly ClusterNode[]) => formatNames(nodeNamesOf(nodes))
+/** A one-time spot instance can't be stopped, and EC2 may reclaim it anyway. */
+const isProtectable = (node: ClusterNode) => sourceOf(node).hasTimers && !node.spot && !node.leaving
 
-async function protect(context: Context, nodes: readonly ClusterNode[]): Promise<void> {
+const isLongLived = ({ clock }: Ec2Context, nodes: readonly ClusterNode[], end: number) =>
+  stopsOnShutdown({ start: Math.min(...nodes.map(({ launchedAt }) => launchedAt || clock.now())), end })
+
+const listNames = (nodes: readonly ClusterNode[]) => formatNames(nodeNamesOf(nodes))
+
+async function protect(context: Ec2Context, nodes: readonly ClusterNode[]): Promise<Gap | undefined> {
   const { ec2 } = context.aws
   const unprotected: (ClusterNode & ProtectionState)[] = []
   for (const node of nodes) {
     const found = await retryUntilVisible(context, node.name, () =>
       ignoreErrors(['UnauthorizedOperation'], fetchProtection(ec2, node.instanceId)),
     )
-    const state = found ?? { isLocked: isLockedByUs(node), stops: node.protection !== undefined }
+    const state = found ?? { isLocked: isLockedByUs(node), stops: Boolean(node.protection) }
     if (!state.isLocked || !state.stops) unprotected.push({ ...node, ...state })
   }
   const refused = await changeEach(context, unprotected, async (node) => {
-    // The tag comes first: without it, an interrupted run would leave a protection that looks like the user's own.
-    await mark(context, node, node.isLocked && !isLockedByUs(node) ? 'shutdown' : 'shutdown+termination')
     if (!node.stops) await setShutdownBehavior(ec2, node.instanceId, 'stop')
-    if (!node.isLocked) await setLock(ec2, node.instanceId, true)
+    // The tag comes before the lock: without it, an interrupted run would leave a lock that looks like the user's own.
+    await mark(context, node, node.isLocked && !isLockedByUs(node) ? 'shutdown' : 'shutdown+termination')
+    if (node.isLocked) return
+    await setLock(ec2, node.instanceId, true).catch(async (error: unknown) => {
+      if (REFUSALS.includes(awsCode(error))) await mark(context, node, 'shutdown')
+      throw error
+    })
   })
-  if (!refused) return
+  if (!refused) return undefined
   const gaps = Object.entries({
     'a shutdown still deletes': refused.nodes.filter(({ stops }) => !stops),
     'there is no termination protection for': refused.nodes.filter(({ isLocked }) => !isLocked),
-  }).flatMap(([gap, some]) => (some.length ? `${gap} ${namesOf(some)}` : []))
-  context.log.warning(
-    `${context.spec.clusterName} does not expire, but ${gaps.join(', and ')}. ${refused.why}`,
-  )
+  }).flatMap(([gap, some]) => (some.length ? `${gap} ${listNames(some)}` : []))
+  return { missing: gaps.join(', and '), remedy: describeRemedy(refused, 'policies/protect.json') }
 }
 
-async function unprotect(context: Context, nodes: readonly ClusterNode[]): Promise<void> {
+/** A refusal loses nothing, and is only a warning. @param stops whether a shutdown should still only stop the machines */
+async function unprotect(context: Ec2Context, nodes: readonly ClusterNode[], stops: boolean): Promise<void> {
   const { ec2 } = context.aws
-  const marked = nodes.filter(({ protection }) => protection)
+  const marked = nodes.filter((node) => (stops ? isLockedByUs(node) : node.protection))
   const refused = await changeEach(context, marked, async (node) => {
     if (isLockedByUs(node)) await setLock(ec2, node.instanceId, false)
-    await setShutdownBehavior(ec2, node.instanceId, 'terminate')
-    await mark(context, node, 'none')
+    // The tag comes first, so that it never promises a disk that a shutdown would delete.
+    await mark(context, node, stops ? 'shutdown' : 'none')
+    if (!stops) await setShutdownBehavior(ec2, node.instanceId, 'terminate')
   })
   if (!refused) return
   const locked = idsOf(refused.nodes.filter(isLockedByUs))
@@ -87,37 +145,44 @@ async function unprotect(context: Context, nodes: readonly ClusterNode[]): Promi
     ? ` To lift the termination protection by hand:\n  ${await liftCommand(ec2, locked, 'disableApiTermination')}`
     : ''
   context.log.warning(
-    `the protection of ${namesOf(refused.nodes)} in EC2 was not lifted. At expiry the machines only stop, and their disks cost money until the cluster is deleted. ${refused.why}${byHand}`,
+    `the protection of ${listNames(refused.nodes)} in EC2 was not lifted. At expiry the machines only stop, and their disks cost money until the cluster is deleted. ${describeRemedy(refused, 'policies/protect.json')}${byHand}`,
   )
 }
 
-const mark = ({ aws }: Context, { instanceId }: ClusterNode, value: Protection | 'none') =>
+const mark = ({ aws }: Ec2Context, { instanceId }: ClusterNode, value: Protection | 'none') =>
   tagResources(aws.ec2, [instanceId], { [tagKeys.protection]: value })
 
-const REFUSALS = ['UnauthorizedOperation', 'UnsupportedOperation', 'TagLimitExceeded']
+const DENIED = 'UnauthorizedOperation'
+const REFUSALS = [DENIED, 'UnsupportedOperation', 'TagLimitExceeded']
 
-/** Changes one machine at a time, as EC2 has no call for several. @returns the machines that EC2 has refused, and why */
+interface Refusal<Node = ClusterNode> {
+  readonly nodes: Node[]
+  readonly error: unknown
+}
+
+const describeRemedy = ({ error }: Refusal, policies: string) =>
+  awsCode(error) === DENIED
+    ? `The role may not change that. Run setup and deploy the stack again, or give the role ${policies}. Then run ${thisStep()} again.`
+    : `EC2 refused: ${firstLineOf(error)}`
+
+/** Changes one machine at a time, as EC2 has no call for several. @returns the machines that EC2 has refused */
 async function changeEach<Node extends ClusterNode>(
-  context: Context,
+  context: Ec2Context,
   nodes: readonly Node[],
   change: (node: Node) => Promise<void>,
-): Promise<{ nodes: Node[]; why: string } | undefined> {
+): Promise<Refusal<Node> | undefined> {
   const refused: Node[] = []
-  let why: string | undefined
+  let firstError: unknown
   for (const [at, node] of nodes.entries()) {
     context.signal.throwIfAborted()
     try {
       await retryUntilVisible(context, node.name, () => change(node))
     } catch (error) {
       if (!REFUSALS.includes(awsCode(error))) throw error
-      if (awsCode(error) === 'UnauthorizedOperation')
-        return {
-          nodes: [...refused, ...nodes.slice(at)],
-          why: `The role may not change that. Give it policies/protect.json or update the stack of setup, and run ${thisStep()} again.`,
-        }
+      if (awsCode(error) === DENIED) return { nodes: [...refused, ...nodes.slice(at)], error }
       refused.push(node)
-      why ??= `EC2 refused: ${firstLineOf(error)}`
+      firstError ??= error
     }
   }
-  return why === undefined ? undefined : { nodes: refused, why }
+  return refused.length ? { nodes: refused, error: firstError } : undefined
 }

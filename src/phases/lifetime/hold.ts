@@ -13,6 +13,7 @@ import { OUTCOME } from '../../runtime/events.ts'
 import { type Found, findAll, isCharged, tagFound } from '../leftovers/find-resources.ts'
 import { securityGroups, vpcs } from '../leftovers/network.ts'
 import { keepUntil } from './ensure-expiry.ts'
+import { keepDisks } from './ensure-protection.ts'
 
 /**
  * Keeps a cluster for at least `seconds` from now, also from this run's own teardown, and prints how to reach its
@@ -31,6 +32,8 @@ export async function hold(context: Context<ClusterRef>, seconds: number): Promi
   const tags = { [tagKeys.heldBy]: holdTag(run, wanted) }
   for (const fault of await keepUntil(context, { found, from, to: until, tags })) log.warning(fault)
   const nodes = allNodes(await context.nodes())
+  const gap = await keepDisks(context, nodes, until)
+  if (gap) log.warning(`${gap.missing}. ${gap.remedy}`)
   for (const node of nodes) {
     const command = sourceOf(node).shellCommand?.(node, aws.region)
     if (command) log.info(`${command}  # ${node.name}`, OUTCOME)

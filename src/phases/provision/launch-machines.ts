@@ -6,8 +6,8 @@ import { type CopiedMachine, launchPlan, type PlannedLaunch } from '../../decisi
 import { changeForCopy, changeText } from '../../decisions/node-config/config-change.ts'
 import { hopLimitOf } from '../../decisions/node-config/ebs-storage.ts'
 import type { CapacityOption } from '../../decisions/settings/capacity-options.ts'
-import { NEVER } from '../../decisions/state/expiry.ts'
 import { type ClusterNode, type ClusterNodes, nodePrefixOf, type Role } from '../../decisions/state/nodes.ts'
+import { stopsOnShutdown } from '../../decisions/state/shutdown.ts'
 import { launchTags, type Tags, tagKeys } from '../../decisions/state/tags.ts'
 import { artifactsUrl } from '../../decisions/values/version.ts'
 import type { Launch } from '../../platform/aws/launch-instances.ts'
@@ -74,7 +74,7 @@ export async function launchMachines(context: Context, settings: LaunchSettings)
 }
 
 function launchAt(
-  { spec }: Context,
+  { clock, spec }: Context,
   { choice, ...settings }: LaunchSettings,
   { pool, planned, option }: { pool: ChosenPool; planned: PlannedLaunch; option: CapacityOption },
 ): Omit<Launch, 'clientToken'> {
@@ -84,7 +84,8 @@ function launchAt(
   const plannedZone =
     pool.role === 'server' && option.zone !== planned.first.zone ? planned.first.zone : undefined
   // Termination protection follows later: any role can set it at a launch, but not every role can lift it.
-  const stops = settings.expiresAt === NEVER && option.capacityType !== 'spot'
+  const stops =
+    stopsOnShutdown({ start: clock.now(), end: settings.expiresAt }) && option.capacityType !== 'spot'
   return {
     count: planned.count,
     minCount: 1,

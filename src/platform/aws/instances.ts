@@ -117,7 +117,8 @@ export function toInstance(instance: Instance): TaggedInstance {
     state: state as ClusterNode['state'],
   }
   const spot = instance.InstanceLifecycle === 'spot'
-  const node = fromTags && { ...fromTags, ...machine, ...(spot && { spot }) }
+  const firstLaunchedAt = firstLaunchOf(instance)
+  const node = fromTags && { ...fromTags, ...machine, launchedAt: firstLaunchedAt, ...(spot && { spot }) }
   const { Code: code = '', Message: message = '' } = instance.StateReason ?? {}
   const reason = code ? { code, message } : undefined
   const endedAt = endOf(state, instance.StateTransitionReason)
@@ -131,7 +132,7 @@ export function toInstance(instance: Instance): TaggedInstance {
     profileId: instance.IamInstanceProfile?.Id,
     spot,
     launchedAt: LaunchTime?.getTime() ?? 0,
-    firstLaunchedAt: firstLaunchOf(instance),
+    firstLaunchedAt,
     endedAt,
     machine,
     node,

@@ -31,7 +31,7 @@ export interface Launch {
   readonly securityGroupIds: readonly string[]
   readonly instanceProfile: string
   readonly userData: string
-  /** Whether a shutdown stops the machine instead of terminating it, as in a protected cluster. Spot instances don't support that. */
+  /** Whether a shutdown stops the machine instead of terminating it. Spot instances don't support that. */
   readonly stopsOnShutdown?: boolean
   readonly tags: Tags
 }
@@ -81,7 +81,6 @@ export function launchRequest(launch: Launch): RunInstancesCommandInput {
     SecurityGroupIds: [...launch.securityGroupIds],
     IamInstanceProfile: { Name: launch.instanceProfile },
     UserData: Buffer.from(launch.userData).toString('base64'),
-    // An expired machine shuts itself down, and must not remain as a stopped instance that still costs money.
     InstanceInitiatedShutdownBehavior: launch.stopsOnShutdown ? 'stop' : 'terminate',
     ...(spot ? { InstanceMarketOptions: ONE_TIME_SPOT } : {}),
     // With one hop, pods outside the host network can't get the credentials of the node's role.

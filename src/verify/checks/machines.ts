@@ -1,4 +1,5 @@
 import * as z from 'zod'
+import { startAdvice } from '../../decisions/failures/stopped-machines.ts'
 import type { ClusterNode } from '../../decisions/state/nodes.ts'
 import { defineScript } from '../../platform/nodes/define-script.ts'
 import { formatNames, groupedEvidence } from '../../runtime/name-ranges.ts'
@@ -19,7 +20,8 @@ export const machines: Check = {
   async run(facts) {
     const [nodes, servers] = await Promise.all([facts.network(), facts.servers()])
     const late = slowNodes(nodes, servers)
-    return evaluateMachines(nodes, late.length ? await queryNodes(facts.context, loadScript(), late) : [])
+    const loads = late.length ? await queryNodes(facts.context, loadScript(), late) : []
+    return evaluateMachines(nodes, loads, facts.context.isForeign)
   },
 }
 
@@ -71,6 +73,7 @@ const isBusy = ({ load, processors, waiting }: LoadProbe) =>
 export function evaluateMachines(
   nodes: readonly NodeAnswer<unknown>[],
   loads: readonly NodeAnswer<LoadProbe>[],
+  isForeign = false,
 ): Verdict {
   if (!nodes.length)
     return fail(
@@ -85,7 +88,7 @@ export function evaluateMachines(
     {
       names: stopped.map(({ name }) => name),
       what: stopped[0]?.state ?? '',
-      remedy: (names: string) => `Start ${names}.`,
+      remedy: (names: string) => (isForeign ? `Start ${names}.` : startAdvice(stopped)),
     },
     {
       names: busy.map(({ node }) => node.name),

@@ -1,7 +1,6 @@
 import { expect, test } from '@jest/globals'
 import { permissions } from '../../../src/decisions/permissions/all-permissions.ts'
 import { rolePolicy } from '../../../src/decisions/permissions/role-policy.ts'
-import { tagKeys } from '../../../src/decisions/state/tags.ts'
 import { SHARED_TOKEN } from '../../compat/release-commits.ts'
 import { ONE, running, start } from '../../operations/running.ts'
 import { createRole, MAIN } from '../../security/stack.ts'
@@ -70,11 +69,12 @@ test('a cluster of an earlier release can be protected, and its ttl counts from 
   expect(inEc2(played)).toEqual(['stop, locked', 'stop, locked'])
   await wait('10d')
   await ok('up shop --protect=false')
-  expect(inEc2(played)).toEqual(['terminate', 'terminate'])
-  expect(played.machines().map(({ tags }) => tags[tagKeys.protection])).toEqual(['none', 'none'])
+  expect(inEc2(played)).toEqual(['stop', 'stop'])
   await wait('80m')
-  expect(names()).toHaveLength(2)
+  expect(played.machines().map(({ state }) => state)).toEqual(['running', 'running'])
   await wait('11m')
+  expect(played.machines().map(({ state }) => state)).toEqual(['stopped', 'stopped'])
+  await ok('sweep')
   expect(names()).toEqual([])
 })
 
@@ -122,16 +122,16 @@ test('a user’s own termination protection stays, and a spot instance is named'
   expect(new Set(inEc2(played))).toEqual(new Set(['terminate, locked', 'terminate']))
 })
 
-test('an earlier role protects what it can, says what it can’t, and locks nothing that it can’t unlock', async () => {
+test('protect fails with a role that can’t protect, and locks nothing that it can’t unlock', async () => {
   const played = await withOldRole()
   const { ok, actAs } = played
   actAs('old')
   await ok(`up shop ${SINGLE}`)
-  const { text } = await ok('up shop --agents 1 --protect')
-  expect(text).toMatch(
-    /a shutdown still deletes shop-server-1, and there is no termination protection for shop-server-1/,
+  expect(await played.run('up shop --agents 1 --protect')).toFailWith(
+    'protection-refused',
+    'a shutdown still deletes shop-server-1, and there is no termination protection for shop-server-1, shop-agent-1',
+    /deploy the stack again.*protect\.json/,
   )
-  expect(text).toMatch(/but there is no termination protection for shop-agent-1.*protect\.json/)
   expect(inEc2(played)).toEqual(['terminate', 'stop'])
   await ok('down shop --protect=false')
   expect(inEc2(played)).toEqual([])
@@ -152,25 +152,39 @@ test('a role that can’t lift the protection deletes nothing until the user has
   expect(inEc2(played)).toEqual([])
 })
 
-test('scale and sweep lift a protection that has outlived the setting', async () => {
+test('scale lifts a protection that has outlived the setting', async () => {
   const played = await withOldRole()
-  const { ok, actAs, wait } = played
+  const { ok, actAs } = played
   await ok(`up shop ${THREE} --protect`)
   actAs('old')
   await ok('up shop --protect=false --ttl 1h')
   actAs(MAIN)
   await ok('scale shop --agents 1')
+  expect(inEc2(played)).toEqual(['terminate', 'terminate'])
+})
+
+test('a sweep lifts a protection that has outlived the setting', async () => {
+  const played = await withOldRole()
+  const { ok, actAs, wait } = played
+  await ok(`up shop ${ONE} --protect`)
+  actAs('old')
+  await ok('up shop --protect=false --ttl 1h')
+  actAs(MAIN)
   await wait('2h')
   expect(inEc2(played)).toEqual(['stop, locked', 'stop, locked'])
   await ok('sweep')
   expect(inEc2(played)).toEqual([])
 })
 
-test('if EC2 can’t protect one machine, the others are protected; an unknown error fails the run', async () => {
+test('if EC2 can’t protect one machine, the others are protected, and the run fails', async () => {
   const played = await running()
   const isServer = ({ InstanceId }) => InstanceId === serverOf(played)
   played.fail('ec2', 'ModifyInstanceAttribute', 'UnsupportedOperation', isServer)
-  expect((await played.ok('up shop --protect')).text).toMatch(/protection for shop-server-1\. EC2 refused/)
+  expect(await played.run('up shop --protect')).toFailWith(
+    'protection-refused',
+    'shop-server-1',
+    'EC2 refused',
+  )
   expect(new Set(inEc2(played))).toEqual(new Set(['terminate', 'stop, locked']))
   played.fail('ec2', 'ModifyInstanceAttribute', 'Blocked')
   await played.refused('up shop', 'aws-refused')
