@@ -1,3 +1,4 @@
+import { PULL_REQUEST_PREFIX } from '../../decisions/setup/repository.ts'
 import type { Context } from '../../context/context.ts'
 import { retryUntilVisible } from '../../context/retry-until-visible.ts'
 import { NEVER } from '../../decisions/state/expiry.ts'
@@ -66,6 +67,8 @@ export async function confirmProtection(context: Context): Promise<void> {
     await unprotect(context, nodes, isLongLived(context, nodes, withHold(context, expiresAt)))
   const gap = await ensureProtection(context, nodes, expiresAt)
   if (!gap) return
+  // The role for pull requests may not change that, and their clusters end at an age limit whatever their ttl.
+  if (expiresAt !== NEVER && spec.clusterName.startsWith(PULL_REQUEST_PREFIX)) return log.warning(gap.missing)
   const lifetime = expiresAt === NEVER ? 'does not expire' : 'lasts more than a day'
   throw new UserError(`${spec.clusterName} ${lifetime}, but ${gap.missing}`, {
     code: 'protection-refused',
@@ -88,7 +91,7 @@ export async function keepDisks(
   return (
     refused && {
       missing: `a shutdown still deletes ${listNames(refused.nodes)}`,
-      remedy: describeRemedy(refused, 'this release’s policies'),
+      remedy: describeRemedy(refused),
     }
   )
 }
@@ -126,7 +129,7 @@ async function protect(context: Ec2Context, nodes: readonly ClusterNode[]): Prom
     'a shutdown still deletes': refused.nodes.filter(({ stops }) => !stops),
     'there is no termination protection for': refused.nodes.filter(({ isLocked }) => !isLocked),
   }).flatMap(([gap, some]) => (some.length ? `${gap} ${listNames(some)}` : []))
-  return { missing: gaps.join(', and '), remedy: describeRemedy(refused, 'policies/protect.json') }
+  return { missing: gaps.join(', and '), remedy: describeRemedy(refused) }
 }
 
 /** A refusal loses nothing, and is only a warning. @param stops whether a shutdown should still only stop the machines */
@@ -145,7 +148,7 @@ async function unprotect(context: Ec2Context, nodes: readonly ClusterNode[], sto
     ? ` To lift the termination protection by hand:\n  ${await liftCommand(ec2, locked, 'disableApiTermination')}`
     : ''
   context.log.warning(
-    `the protection of ${listNames(refused.nodes)} in EC2 was not lifted. At expiry the machines only stop, and their disks cost money until the cluster is deleted. ${describeRemedy(refused, 'policies/protect.json')}${byHand}`,
+    `the protection of ${listNames(refused.nodes)} in EC2 was not lifted. At expiry the machines only stop, and their disks cost money until the cluster is deleted. ${describeRemedy(refused)}${byHand}`,
   )
 }
 
@@ -160,9 +163,9 @@ interface Refusal<Node = ClusterNode> {
   readonly error: unknown
 }
 
-const describeRemedy = ({ error }: Refusal, policies: string) =>
+const describeRemedy = ({ error }: Refusal) =>
   awsCode(error) === DENIED
-    ? `The role may not change that. Run setup and deploy the stack again, or give the role ${policies}. Then run ${thisStep()} again.`
+    ? `The role may not change that. Run setup and deploy the stack again, or give the role policies/protect.json. Then run ${thisStep()} again.`
     : `EC2 refused: ${firstLineOf(error)}`
 
 /** Changes one machine at a time, as EC2 has no call for several. @returns the machines that EC2 has refused */

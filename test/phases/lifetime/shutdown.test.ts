@@ -55,14 +55,14 @@ test('at expiry the machines stop by themselves, and a sweep deletes their disks
 test('a role that may not change the machines extends the cluster and repairs it, but the run fails', async () => {
   const played = await running(`${ONE} --ttl 1d`)
   await played.lose('shop-agent-1')
-  usePolicies(played, ['deploy'], ['ec2:ModifyInstanceAttribute'])
+  usePolicies(played, ['deploy'])
   expect(await played.run('up shop --ttl 30d')).toFailWith(
     'protection-refused',
     'a shutdown still deletes shop-server-1',
     'deploy the stack again',
   )
   expect(played.daysLeft()).toEqual([30, 30])
-  usePolicies(played, ['deploy'])
+  usePolicies(played, ['deploy', 'protect'])
   await played.ok('up shop')
 })
 
