@@ -1,6 +1,6 @@
-import { PULL_REQUEST_PREFIX } from '../../decisions/setup/repository.ts'
 import type { Context } from '../../context/context.ts'
 import { retryUntilVisible } from '../../context/retry-until-visible.ts'
+import { PULL_REQUEST_PREFIX } from '../../decisions/setup/repository.ts'
 import { NEVER } from '../../decisions/state/expiry.ts'
 import {
   allNodes,
