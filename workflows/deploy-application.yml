@@ -87,3 +87,4 @@ jobs:
       role-to-assume: ${{ vars.RKE2_ROLE }}
       aws-region: ${{ vars.AWS_REGION }}
       cluster-name: ${{ inputs.cluster-name }}
+      keep-existing: true # a cluster of this name that worked before this run stays

@@ -59,6 +59,7 @@ jobs:
       role-to-assume: ${{ vars.RKE2_ROLE }}
       aws-region: ${{ vars.AWS_REGION }}
       cluster-name: restore-${{ github.run_id }}
+      only-own: true
 
   status:
     needs: restore

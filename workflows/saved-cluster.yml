@@ -107,3 +107,4 @@ jobs:
       role-to-assume: ${{ !github.event.pull_request && vars.RKE2_ROLE || vars.RKE2_PR_ROLE }}
       aws-region: ${{ vars.AWS_REGION }}
       cluster-name: ${{ format(github.event.pull_request && 'pr-app-{0}-{1}' || 'app-{0}-main', github.repository_id, github.event.pull_request.number) }}
+      keep-existing: true # a cluster of this name that worked before this run stays

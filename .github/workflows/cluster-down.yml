@@ -17,6 +17,18 @@ on:
         description: AWS region of the cluster, such as eu-west-1.
         type: string
         required: true
+      cluster-owner:
+        description: Repository that created the cluster, such as acme/shop, if it is not the calling one.
+        type: string
+        default: ''
+      keep-existing:
+        description: Don't delete a cluster that worked before this run. Set it in a cleanup job.
+        type: boolean
+        default: false
+      only-own:
+        description: Don't delete a cluster that another run created, unless this run has taken it over.
+        type: boolean
+        default: false
       environment:
         description: GitHub environment that the role trusts. Its reviewers must approve each job, including a cleanup.
         type: string
@@ -50,5 +62,8 @@ jobs:
       - uses: $/actions/teardown
         with:
           cluster-name: ${{ inputs.cluster-name }}
+          cluster-owner: ${{ inputs.cluster-owner }}
           aws-region: ${{ inputs.aws-region }}
+          only-own: ${{ inputs.only-own }}
+          keep-existing: ${{ inputs.keep-existing }}
           on-busy: wait # a killed job holds the cluster for up to 5 minutes

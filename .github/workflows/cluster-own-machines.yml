@@ -19,6 +19,10 @@ on:
         description: AWS region of the cluster, such as eu-west-1.
         type: string
         required: true
+      cluster-owner:
+        description: Repository that created the cluster, such as acme/shop, if it is not the calling one.
+        type: string
+        default: ''
       topology:
         description: datacenter puts the cluster behind two machines with nginx and keepalived. edge connects its machines through Tailscale.
         type: string
@@ -207,6 +211,7 @@ jobs:
         uses: $/actions/invite-machines
         with:
           cluster-name: ${{ inputs.cluster-name }}
+          cluster-owner: ${{ inputs.cluster-owner }}
           aws-region: ${{ inputs.aws-region }}
           topology: ${{ inputs.topology }}
           tailscale-key: ${{ inputs.tailscale-key }}
@@ -220,6 +225,7 @@ jobs:
         uses: $/actions/provision-nodes
         with:
           cluster-name: ${{ inputs.cluster-name }}
+          cluster-owner: ${{ inputs.cluster-owner }}
           aws-region: ${{ inputs.aws-region }}
           topology: ${{ inputs.topology }}
           balancer-address: ${{ inputs.balancer-address }}
@@ -330,6 +336,7 @@ jobs:
         uses: $/actions/teardown
         with:
           cluster-name: ${{ inputs.cluster-name }}
+          cluster-owner: ${{ inputs.cluster-owner }}
           aws-region: ${{ inputs.aws-region }}
           only-own: true # `up` may have failed before it began, and another run's cluster have that name
           keep-existing: ${{ inputs.teardown == 'on-failure' }} # somebody may use a cluster that worked before

@@ -17,6 +17,10 @@ on:
         description: AWS region of the cluster, such as eu-west-1.
         type: string
         required: true
+      cluster-owner:
+        description: Repository that created the cluster, such as acme/shop, if it is not the calling one.
+        type: string
+        default: ''
       confirm:
         description: Repeat the cluster's name to give up its lost servers. Without it, the job only shows what would be lost.
         type: string
@@ -61,6 +65,7 @@ jobs:
         uses: $/actions/recover
         with:
           cluster-name: ${{ inputs.cluster-name }}
+          cluster-owner: ${{ inputs.cluster-owner }}
           aws-region: ${{ inputs.aws-region }}
           confirm: ${{ inputs.confirm }}
           dry-run: ${{ inputs.confirm == '' }}

@@ -17,6 +17,10 @@ on:
         description: AWS region of the cluster, such as eu-west-1.
         type: string
         required: true
+      cluster-owner:
+        description: Repository that created the cluster, such as acme/shop, if it is not the calling one.
+        type: string
+        default: ''
       servers:
         description: Number of servers (1, 3, 5 or 7). By default it doesn't change.
         type: string
@@ -109,6 +113,7 @@ jobs:
         uses: $/actions/scale
         with:
           cluster-name: ${{ inputs.cluster-name }}
+          cluster-owner: ${{ inputs.cluster-owner }}
           aws-region: ${{ inputs.aws-region }}
           servers: ${{ inputs.servers }}
           agents: ${{ inputs.agents }}

@@ -18,6 +18,10 @@ on:
         description: AWS region of the cluster, such as eu-west-1.
         type: string
         required: true
+      cluster-owner:
+        description: Repository that created the cluster, such as acme/shop, if it is not the calling one.
+        type: string
+        default: ''
       servers:
         description: Number of servers (1, 3, 5 or 7). -1 means the value in config or that of the existing cluster, or else 3.
         type: number
@@ -194,6 +198,7 @@ jobs:
         uses: $/actions/provision-nodes
         with:
           cluster-name: ${{ inputs.cluster-name }}
+          cluster-owner: ${{ inputs.cluster-owner }}
           aws-region: ${{ inputs.aws-region }}
           # A space is an empty input: what the caller does not set stays as the cluster has it.
           servers: ${{ inputs.servers < 0 && ' ' || inputs.servers }}
@@ -302,6 +307,7 @@ jobs:
         uses: $/actions/teardown
         with:
           cluster-name: ${{ inputs.cluster-name }}
+          cluster-owner: ${{ inputs.cluster-owner }}
           aws-region: ${{ inputs.aws-region }}
           only-own: true # `up` may have failed before it began, and another run's cluster have that name
           keep-existing: ${{ inputs.teardown != 'always' }} # somebody may use a cluster that worked before

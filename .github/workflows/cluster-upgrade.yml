@@ -17,6 +17,10 @@ on:
         description: AWS region of the cluster, such as eu-west-1.
         type: string
         required: true
+      cluster-owner:
+        description: Repository that created the cluster, such as acme/shop, if it is not the calling one.
+        type: string
+        default: ''
       rke2-version:
         description: Version to upgrade to (stable, latest, a minor version such as v1.35, or an exact one such as v1.35.4+rke2r1). The default is the newest version on any server, which resumes an interrupted upgrade.
         type: string
@@ -113,6 +117,7 @@ jobs:
         uses: $/actions/upgrade
         with:
           cluster-name: ${{ inputs.cluster-name }}
+          cluster-owner: ${{ inputs.cluster-owner }}
           aws-region: ${{ inputs.aws-region }}
           rke2-version: ${{ inputs.rke2-version }}
           run: ${{ inputs.run }}

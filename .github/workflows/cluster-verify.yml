@@ -17,6 +17,10 @@ on:
         description: AWS region of the cluster, such as eu-west-1.
         type: string
         required: true
+      cluster-owner:
+        description: Repository that created the cluster, such as acme/shop, if it is not the calling one.
+        type: string
+        default: ''
       config:
         description: The settings that the cluster was created with, as YAML or as the path of a file in the calling repository.
         type: string
@@ -134,6 +138,7 @@ jobs:
         uses: $/actions/verify-ha
         with:
           cluster-name: ${{ inputs.cluster-name }}
+          cluster-owner: ${{ inputs.cluster-owner }}
           aws-region: ${{ inputs.aws-region }}
           config: ${{ inputs.config }}
           checks: ${{ inputs.checks }}

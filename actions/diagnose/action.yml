@@ -8,6 +8,9 @@ inputs:
   cluster-name:
     description: Name of the cluster. Defaults to the job's only cluster.
     default: ''
+  cluster-owner:
+    description: Repository that created the cluster, if it is another one and no earlier step of the job has named it.
+    default: ''
   aws-region:
     description: AWS region. Defaults to AWS_REGION.
     default: ''
@@ -36,6 +39,7 @@ runs:
         RKE2_ACTION_OUTER_INPUTS: ${{ toJSON(inputs) }} # so that it warns of those that belong to another action
       with:
         cluster-name: ${{ inputs.cluster-name }}
+        cluster-owner: ${{ inputs.cluster-owner }}
         aws-region: ${{ inputs.aws-region }}
         logs-of: ${{ inputs.logs-of }}
         cloud: ${{ inputs.cloud }}

@@ -19,6 +19,9 @@ inputs:
   aws-region:
     description: "AWS region. Default: AWS_REGION."
     required: false
+  cluster-owner:
+    description: Repository that created the cluster, such as `acme/shop`. Workflows of any other repository need this to use the cluster. It also applies to the job’s later steps.
+    required: false
   run:
     description: "The script, at most 16 KiB. Without a #! line, it runs in `bash -e -o pipefail`. Don’t include or print secrets, because Systems Manager keeps scripts and output for 30 days."
     required: true

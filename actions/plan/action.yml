@@ -9,6 +9,9 @@ inputs:
   cluster-name:
     description: Name of the cluster. Without it, the root action and provision-nodes create a temporary cluster, which the job’s later steps use.
     required: false
+  cluster-owner:
+    description: Repository that created the cluster, such as `acme/shop`. Workflows of any other repository need this to use the cluster. It also applies to the job’s later steps.
+    required: false
   aws-region:
     description: "AWS region. Default: AWS_REGION."
     required: false
@@ -55,7 +58,7 @@ inputs:
     description: "`on-demand`, or `spot` with on-demand as the fallback. Servers are always on-demand. Default: on-demand."
     required: false
   node-groups:
-    description: Groups of agents with different settings, as a YAML list. Replaces `agents`. A group has `name` and `count`, and optionally `instance-type`, `architecture`, `capacity-type`, `image`, `labels`, `taints` and `node-setup`.
+    description: Groups of agents with different settings, as a YAML list. It lists all agents, and can’t be combined with `agents`. A group has `name` and `count`, and optionally `instance-type`, `architecture`, `capacity-type`, `image`, `labels`, `taints` and `node-setup`.
     required: false
   node-setup:
     description: Script or script file to run as root on each node before RKE2 first starts. At most 16 KiB; `none` removes an earlier script. Don’t include secrets, because Systems Manager keeps commands for 30 days.

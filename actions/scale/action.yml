@@ -9,6 +9,9 @@ inputs:
   cluster-name:
     description: Name of the cluster. Without it, the root action and provision-nodes create a temporary cluster, which the job’s later steps use.
     required: false
+  cluster-owner:
+    description: Repository that created the cluster, such as `acme/shop`. Workflows of any other repository need this to use the cluster. It also applies to the job’s later steps.
+    required: false
   aws-region:
     description: "AWS region. Default: AWS_REGION."
     required: false
@@ -19,7 +22,7 @@ inputs:
     description: "Number of agents. Default: the cluster’s current setting."
     required: false
   node-groups:
-    description: Groups of agents with different settings, as a YAML list. Replaces `agents`. A group has `name` and `count`, and optionally `instance-type`, `architecture`, `capacity-type`, `image`, `labels`, `taints` and `node-setup`.
+    description: Groups of agents with different settings, as a YAML list. It lists all agents, and can’t be combined with `agents`. A group has `name` and `count`, and optionally `instance-type`, `architecture`, `capacity-type`, `image`, `labels`, `taints` and `node-setup`.
     required: false
   node-setup:
     description: Script or script file to run as root on each node before RKE2 first starts. At most 16 KiB; `none` removes an earlier script. Don’t include secrets, because Systems Manager keeps commands for 30 days.
@@ -37,7 +40,7 @@ inputs:
     required: false
     default: 5m
   confirm:
-    description: The cluster’s name, to confirm removing nodes whose local volumes would be lost, or whose pods fit nowhere else. Without it, such a run changes nothing.
+    description: The cluster’s name, to confirm removing nodes whose local volumes would be lost, whose pods fit nowhere else, or whose group is missing from `node-groups`. Without it, such a run changes nothing.
     required: false
   dry-run:
     description: Only show the plan.

@@ -42,6 +42,9 @@ const onAws = {
   'cluster-name': required(CLUSTER_NAME),
   'role-to-assume': required('ARN of the IAM role that the jobs assume through OpenID Connect.'),
   'aws-region': required('AWS region of the cluster, such as eu-west-1.'),
+  'cluster-owner': optional(
+    'Repository that created the cluster, such as acme/shop, if it is not the calling one.',
+  ),
 }
 
 const job = {
@@ -179,5 +182,16 @@ export const workflowInputs: Readonly<Record<string, WorkflowInputs>> = {
     ),
     ...job,
   },
-  'cluster-down': { ...onAws, ...job },
+  'cluster-down': {
+    ...onAws,
+    'keep-existing': optional(
+      "Don't delete a cluster that worked before this run. Set it in a cleanup job.",
+      false,
+    ),
+    'only-own': optional(
+      "Don't delete a cluster that another run created, unless this run has taken it over.",
+      false,
+    ),
+    ...job,
+  },
 }

@@ -12,8 +12,15 @@ import {
 } from '../decisions/machines/scale-plan.ts'
 import { type Placement, UNKNOWN_PLACEMENT } from '../decisions/placement/placement.ts'
 import { plannedNodes, type Risk, removalRisks } from '../decisions/placement/removal-risks.ts'
+import { describeGroupChoice, omittedGroups } from '../decisions/settings/group-changes.ts'
 import { parseSettings } from '../decisions/settings/kept-settings.ts'
-import { allNodes, type ClusterNode, type ClusterNodes, idsOf } from '../decisions/state/nodes.ts'
+import {
+  allNodes,
+  type ClusterNode,
+  type ClusterNodes,
+  idsOf,
+  nodeNamesOf,
+} from '../decisions/state/nodes.ts'
 import { tagKeys } from '../decisions/state/tags.ts'
 import { blocksPods } from '../decisions/values/labels.ts'
 import { sourceOf } from '../platform/machines/find-machines.ts'
@@ -22,6 +29,7 @@ import { answersOf } from '../platform/nodes/node-failure.ts'
 import { allOf } from '../runtime/all-of.ts'
 import { UserError } from '../runtime/errors.ts'
 import { progressOf } from '../runtime/events.ts'
+import { formatNames } from '../runtime/name-ranges.ts'
 import { step, thisStep } from '../runtime/next-step.ts'
 import { waitFor } from '../runtime/wait-for.ts'
 import { lifecycleOf } from './machine-lifecycle.ts'
@@ -89,8 +97,30 @@ export async function planScale(context: Context): Promise<CheckedPlan> {
     ...removalFaults(health, firstServer(plan.remove)),
     ...plan.remove.flatMap((node) => lifecycleOf(node).removalFault?.(node) ?? []),
   ]
-  return { ...plan, readyServer, joining, faults, risks: risksOf(context, plan) }
+  return {
+    ...plan,
+    readyServer,
+    joining,
+    faults,
+    risks: [...omissionRisks(context, plan.remove, nodes), ...risksOf(context, plan)],
+  }
 }
+
+/** An agent would leave only because the run doesn't mention its group. */
+const omissionRisks = (
+  { changes }: Context,
+  remove: readonly ClusterNode[],
+  { agents }: ClusterNodes,
+): Risk[] =>
+  omittedGroups(changes?.chosen ?? {}, agents).flatMap((group) => {
+    const leaving = remove.filter((node) => group.members.includes(node))
+    if (!leaving.length) return []
+    return {
+      subject: `group ${group.name}`,
+      text: `this run gives no count for the group ${group.name}, so ${formatNames(nodeNamesOf(leaving))} would be removed`,
+      remedy: describeGroupChoice(group),
+    }
+  })
 
 /** New machines join first. A machine that has begun to leave was confirmed by an earlier run. */
 function risksOf(

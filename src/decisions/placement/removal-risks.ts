@@ -6,7 +6,7 @@ import type { KubeNode, Placement } from './placement.ts'
 
 /** Harm that the removal of nodes would do. It needs the user's confirmation. */
 export interface Risk {
-  /** The volume or the workload. */
+  /** The volume, the workload or the group of agents. */
   readonly subject: string
   readonly text: string
   /** How to avoid it. */

@@ -25,6 +25,15 @@ export const machineSettings = {
     actions: ['on-cluster', 'kubeconfig', 'node-logs'],
     inCopy: 'free',
   },
+  'cluster-owner': {
+    schema: text(/^[\w.-]+(\/[\w.-]+)+$/, 'must be a repository, such as acme/shop').optional(),
+    description:
+      'Repository that created the cluster, such as `acme/shop`. Workflows of any other repository need this to use the cluster. It also applies to the job’s later steps.',
+    onChange: 'not-kept',
+    actions: ['on-cluster', 'kubeconfig', 'node-logs'],
+    valueName: 'OWNER/NAME',
+    inCopy: 'free',
+  },
   'aws-region': {
     schema: text(/^[a-z]{2,}(-[a-z]+)+-\d$/, 'must be an AWS region, such as eu-west-1').optional(),
     description: 'AWS region. Default: AWS_REGION.',
@@ -158,7 +167,7 @@ export const machineSettings = {
   'node-groups': {
     schema: nodeGroups.prefault(''),
     description:
-      'Groups of agents with different settings, as a YAML list. Replaces `agents`. A group has `name` and `count`, and optionally `instance-type`, `architecture`, `capacity-type`, `image`, `labels`, `taints` and `node-setup`.',
+      'Groups of agents with different settings, as a YAML list. It lists all agents, and can’t be combined with `agents`. A group has `name` and `count`, and optionally `instance-type`, `architecture`, `capacity-type`, `image`, `labels`, `taints` and `node-setup`.',
     only: { machines: 'ec2' },
     onChange: { ...NEW_MACHINES, when: editsMachines },
     actions: ['provision-nodes', 'join-agents', 'verify-ha', 'scale', 'local'],

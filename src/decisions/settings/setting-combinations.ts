@@ -17,15 +17,14 @@ import { agentsIn } from './agent-groups.ts'
 import { entries } from './inputs.ts'
 import { RKE2_FILES, rke2Faults } from './rke2-faults.ts'
 import { allSettings, type InputError, type Settings } from './settings.ts'
-import { type ChosenMachines, chosenMachines, defaultCounts } from './topology.ts'
+import { type ChosenMachines, chosenMachines } from './topology.ts'
 
 /** Rules that involve more than one setting. Settings that are invalid by themselves may be missing here. */
 export function validateCombinations(given: Partial<Settings>): InputError[] {
   const settings = { ...given, machines: chosenMachines(given).machines }
-  const single = [publicWithoutRanges, conflictingAgentCounts]
   return [
     ...rangeFaults(settings),
-    ...single.flatMap((rule) => rule(settings) ?? []),
+    ...compact([publicWithoutRanges(settings)]),
     ...unusedRoleSettings(settings),
     ...balancerSettingsWithoutBalancer(settings),
     ...pairFaults(settings),
@@ -73,19 +72,6 @@ function unusedRoleSettings(settings: Partial<Settings>): InputError[] {
     boundary && { input: 'permissions-boundary', message },
     path !== OWN_PATH && { input: 'iam-path', message },
   ])
-}
-
-/** GitHub passes a default like a value that the user wrote, so the default of `agents` is no contradiction. */
-function conflictingAgentCounts({
-  agents,
-  'node-groups': groups,
-}: Partial<Settings>): InputError | undefined {
-  if (agents === undefined || !groups?.length) return undefined
-  if ([agentsIn(groups), defaultCounts({}).agents].includes(agents)) return undefined
-  return {
-    input: 'agents',
-    message: `node-groups has ${agentsIn(groups)} agents, but agents is ${agents}. Remove agents`,
-  }
 }
 
 /** Validates the merged values, as the chart gets them. */

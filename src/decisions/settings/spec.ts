@@ -6,6 +6,7 @@ import { expressionFault } from '../values/unevaluated-expression.ts'
 import { type YamlObject, yamlObject } from '../values/yaml-object.ts'
 import { agentsIn } from './agent-groups.ts'
 import { hostPortsOf, nodePortOf } from './exposed-ports.ts'
+import { agentsBesideGroups } from './group-changes.ts'
 import { findEntry } from './inputs.ts'
 import { moveRke2Settings } from './move-rke2-settings.ts'
 import { validateCombinations } from './setting-combinations.ts'
@@ -81,7 +82,12 @@ export function validateSettings(
   const { moved, faults } = moveRke2Settings({ ...inFile, ...typed }, defaults())
   return {
     valid: moved,
-    faults: [...config.faults, ...faults, ...validateCombinations({ ...validIn(assumed), ...moved })],
+    faults: [
+      ...config.faults,
+      ...faults,
+      ...agentsBesideGroups(moved),
+      ...validateCombinations({ ...validIn(assumed), ...moved }),
+    ],
     overridden: Object.keys(inFile).filter(
       (key) => key in typed && JSON.stringify(typed[key]) !== JSON.stringify(inFile[key]),
     ),

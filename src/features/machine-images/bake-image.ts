@@ -1,3 +1,4 @@
+import { findCreator } from '../../context/assert-owner.ts'
 import type { Context } from '../../context/context.ts'
 import { openContext } from '../../context/open-context.ts'
 import { runPhase } from '../../context/phase.ts'
@@ -38,10 +39,8 @@ export async function runBakeImage(inputs: BakeInputs, io: ActionIo<BakeOutput>)
     teardown: 'always',
     ttl: MACHINE_TTL,
   }
-  const recipe = {
-    ...(await chooseRecipe(openContext(readRequest(given).spec, io))),
-    imported: inputs.import,
-  }
+  const opened = openContext(readRequest(given).spec, io)
+  const recipe = { ...(await chooseRecipe(opened)), imported: inputs.import }
   const bake = async (context: Context) => {
     const image = await runPhase('bake-image', context, (own) =>
       bakeImage(own, { recipe, lifetime: inputs['image-ttl'] }),
@@ -61,7 +60,10 @@ export async function runBakeImage(inputs: BakeInputs, io: ActionIo<BakeOutput>)
       mayDelete: true,
     }),
   }
-  await operate(operation, { given: { ...given, 'cluster-name': bakingCluster(recipe) } }, io)
+  const cluster = bakingCluster(recipe)
+  // All repositories share an image, so any of them may continue an interrupted bake.
+  const owner = (await findCreator(opened.aws, cluster))?.repository
+  await operate(operation, { given: { ...given, 'cluster-name': cluster, 'cluster-owner': owner } }, io)
 }
 
 /** Deletes the machine at once, and not at the end of the job, unless the run was cancelled: then there is no time for it here. */

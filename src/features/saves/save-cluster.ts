@@ -1,13 +1,14 @@
 import type { Context } from '../../context/context.ts'
+import { ownership } from '../../context/ownership.ts'
 import { withRunningVersions } from '../../context/running-versions.ts'
 import { readTokens, writeTokens } from '../../context/token-secret.ts'
 import { NEVER, timeFrom } from '../../decisions/state/expiry.ts'
 import { names } from '../../decisions/state/names.ts'
 import { allNodes, type ClusterNode, idsOf } from '../../decisions/state/nodes.ts'
+import { runRepository } from '../../decisions/state/owner.ts'
 import { type Tags, tagKeys, timeTag } from '../../decisions/state/tags.ts'
 import { userTags } from '../../decisions/state/user-tags.ts'
 import { describeMissingCluster } from '../../phases/known-clusters.ts'
-import { ownTags } from '../../phases/leftovers/cluster-owner.ts'
 import { retireManifests } from '../../phases/nodes/prepare-restart.ts'
 import { stopMachines } from '../../phases/provision/switch-machines.ts'
 import { awsCode } from '../../platform/aws/errors.ts'
@@ -78,7 +79,7 @@ export async function saveCluster(context: Context, { name, lifetime, restart }:
   const earlier = stopped ?? (restart ? await findPendingSave(context, name) : undefined)
   if (earlier) context.log.notice(`resuming the interrupted save from ${timeTag(earlier.savedAt)}`)
   const begun = earlier ?? (await beginSave(context, name))
-  const save = { ...begun, tags: saveTags(context, begun, lifetime) }
+  const save = { ...begun, tags: { ...saveTags(context, begun, lifetime), ...(await creatorTags(context)) } }
   const rollBack = async (error: unknown): Promise<never> => {
     // After a cancellation there is no time for a rollback.
     if (!context.signal.aborted && !(error instanceof StillPending))
@@ -130,15 +131,21 @@ async function beginSave(context: Context, name: string): Promise<Begun> {
 }
 
 /** The tags of a save name no cluster, because a save outlives its original. */
-const saveTags = ({ run, spec }: Context, { id, savedAt, layout }: Begun, lifetime: number): Tags => ({
+const saveTags = ({ spec }: Context, { id, savedAt, layout }: Begun, lifetime: number): Tags => ({
   ...userTags(spec.tags),
-  ...ownTags(run),
   [tagKeys.saved]: id,
   [tagKeys.expiresAt]: timeTag(timeFrom(savedAt, lifetime)),
   [tagKeys.rke2Version]: layout.rke2Version,
   [tagKeys.servers]: String(spec.servers),
   [tagKeys.agents]: String(spec.agents),
 })
+
+/** A save belongs to the repository of its original, also if a guest makes it. */
+async function creatorTags(context: Context): Promise<Tags> {
+  const owner = await ownership(context)
+  const { run, repository } = runRepository(owner) ? owner : { ...context.run, run: context.run.id }
+  return { [tagKeys.run]: run, [tagKeys.repository]: repository }
+}
 
 async function pauseCluster(context: Context, { id, nodes, layout, tags }: Saving): Promise<void> {
   const { aws, log, runner, spec } = context

@@ -1,7 +1,9 @@
+import { namedOwner } from '../../context/assert-owner.ts'
 import type { Context } from '../../context/context.ts'
 import { readRequest } from '../../context/read-spec.ts'
 import { resolveSettings } from '../../context/resolve-settings.ts'
 import type { TeardownContext } from '../../context/teardown-context.ts'
+import { foreignOwner } from '../../decisions/state/owner.ts'
 import { timeTag } from '../../decisions/state/tags.ts'
 import { endJob } from '../../operations/frame/end-job.ts'
 import { operate } from '../../operations/frame/operate.ts'
@@ -10,11 +12,11 @@ import { withClusterLease } from '../../operations/frame/with-cluster-lease.ts'
 import { warnAboutRemains } from '../../phases/leftovers/remains.ts'
 import { assertDeletable, teardown } from '../../phases/teardown.ts'
 import type { ActionIo, EndedStep } from '../../runtime/define-action.ts'
-import { firstLineOf, JobFailure } from '../../runtime/errors.ts'
+import { firstLineOf, JobFailure, UserError } from '../../runtime/errors.ts'
 import { OUTCOME } from '../../runtime/events.ts'
 import { NOT_GIVEN, type Parsed } from '../../runtime/inputs.ts'
 import { settingOf, step } from '../../runtime/next-step.ts'
-import { lifetimeAfter } from './decisions/saved-cluster.ts'
+import { lifetimeAfter, newestSave } from './decisions/saved-cluster.ts'
 import { undoInterruptedSave } from './phases/resume-original.ts'
 import { findSaves } from './platform/saves.ts'
 import { findSaveOfDeleted, saveCluster } from './save-cluster.ts'
@@ -39,12 +41,25 @@ const save: Operation<SaveInputs, Plan, SaveOutput> = {
   mayBeMissing: true,
   reportsCluster: false,
   async plan(context, inputs) {
+    await assertReplaceable(context, inputs.as)
     if (inputs.then === 'delete') await assertDeletable(deletionOf(context))
     return { steps: [] }
   },
   work: (_, inputs, io) => ({
     phases: [{ name: 'save', run: (context) => saveThen(context, inputs, io) }],
   }),
+}
+
+/** @throws UserError if the save would replace that of another repository */
+async function assertReplaceable(context: Context, name: string): Promise<void> {
+  const { aws, run } = context
+  const { creator } = newestSave(await findSaves(aws, name), name) ?? {}
+  const owner = foreignOwner(creator, { ...run, run: run.id }, namedOwner(context))
+  if (owner)
+    throw new UserError(`the saved cluster ${name} belongs to ${owner}, and this save would replace it`, {
+      code: 'save-owned',
+      hint: `Nothing was changed. Choose another name, or set ${settingOf('cluster-owner', owner)}.`,
+    })
 }
 
 /** Saves a cluster, and then starts it again or deletes it. */

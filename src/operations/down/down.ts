@@ -1,3 +1,4 @@
+import { assertOwner, ClusterOwnedError } from '../../context/assert-owner.ts'
 import type { Context } from '../../context/context.ts'
 import { withLease } from '../../context/lease/with-lease.ts'
 import { openAccount } from '../../context/open-context.ts'
@@ -17,7 +18,10 @@ import { OUTCOME } from '../../runtime/events.ts'
 import { step } from '../../runtime/next-step.ts'
 import { awaitEarlierVerifications } from '../../verify/finish-verification.ts'
 
-type DownInputs = Pick<Settings, 'cluster-name' | 'aws-region' | 'timeout' | 'on-busy' | 'protect'> & {
+type DownInputs = Pick<
+  Settings,
+  'cluster-name' | 'cluster-owner' | 'aws-region' | 'timeout' | 'on-busy' | 'protect'
+> & {
   'only-own': boolean
   'keep-existing': boolean
   'dry-run': boolean
@@ -31,6 +35,9 @@ export async function runTeardown(
   const { signal, output } = io
   const log = io.log.scoped('teardown')
   const context = { ...openAccount(region, io), cluster, log }
+  const spec = { clusterName: cluster, clusterOwner: options['cluster-owner'] }
+  const owned = { ...context, spec, env: io.env }
+  await assertOwner(owned)
   if (options['job-status'] !== 'cancelled')
     await awaitEarlierVerifications(cluster, { ...io, log }).catch((error: unknown) => {
       signal.throwIfAborted()
@@ -40,6 +47,7 @@ export async function runTeardown(
   const reason = { because: 'named', by: 'cluster-name' } as const
   const remove = async (held: AbortSignal) => {
     // Under the lease, as the name may change hands while this run waits for it.
+    await assertOwner(owned)
     await assertSameCluster(context.aws, cluster, { asOf: io.asOf, mayLackMachines: true })
     return teardownUnlessKept({
       ...context,
@@ -61,7 +69,8 @@ export async function runTeardown(
         { onBusy: options['on-busy'], timeout, idleSeconds: 0, deletes: true, isCleanup },
         remove,
       ).catch(async (error: unknown) => {
-        if (!(error instanceof ClusterReplacedError)) await warnAboutRemains(context, error)
+        if (!(error instanceof ClusterReplacedError || error instanceof ClusterOwnedError))
+          await warnAboutRemains(context, error)
         throw error
       }))
   if (!listResidue(removed).length && !listResidue(residue).length)

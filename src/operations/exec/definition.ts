@@ -18,6 +18,7 @@ const execInputs = {
     ),
   timeout: duration.prefault('20m').describe('Stop the command after this long.'),
   'aws-region': inputs['aws-region'],
+  'cluster-owner': inputs['cluster-owner'],
 }
 
 export const exec = defineOperation({

@@ -1,4 +1,5 @@
 import { randomUUID } from 'node:crypto'
+import { assertOwner } from '../../context/assert-owner.ts'
 import type { ClusterRef, Context } from '../../context/context.ts'
 import { type ContextIo, openContext } from '../../context/open-context.ts'
 import { DEFAULT_GROUP } from '../../decisions/settings/agent-groups.ts'
@@ -27,6 +28,7 @@ import { type Input, sendInput, sendLateInput } from './send-input.ts'
 
 export interface ExecOptions {
   readonly 'cluster-name': string
+  readonly 'cluster-owner'?: string | undefined
   readonly 'aws-region'?: string | undefined
   readonly on: readonly string[]
   /** Seconds. */
@@ -58,12 +60,17 @@ export async function execOnNodes(
   { input, ...command }: UserCommand,
   io: ContextIo,
 ): Promise<NodeResult[]> {
-  const spec = { clusterName: options['cluster-name'], awsRegion: options['aws-region'] }
+  const spec = {
+    clusterName: options['cluster-name'],
+    clusterOwner: options['cluster-owner'],
+    awsRegion: options['aws-region'],
+  }
   const context = openContext(spec, io)
   await allowRenewalOfCaller(context.aws, {
     ...io,
     consequence: 'If they expire, the result of the command can’t be retrieved.',
   })
+  await assertOwner(context)
   await assertSameCluster(context.aws, spec.clusterName, options)
   const nodes = await findNodes(context, options.on)
   const running = nodes.filter(({ state }) => state === 'running')

@@ -1,3 +1,4 @@
+import { assertOwner } from '../../context/assert-owner.ts'
 import type { Context } from '../../context/context.ts'
 import { lostSettings } from '../../context/lost-settings.ts'
 import type { Phases, Step } from '../../context/phase.ts'
@@ -103,6 +104,7 @@ export async function planOperation<Options, Planned extends Plan>(
 ): Promise<{ context: Context; plan: Planned }> {
   const faults = currentCloud().isOnThisMachine ? [] : hostPortFaults(opened.spec)
   if (faults.length) throw settingsError(faults)
+  await assertOwner(opened)
   if (!planner.mayBeMissing) await assertClusterExists(opened)
   const requested = (await planner.prepare?.(opened, given)) ?? given
   const context = await resolveSettings(opened, requested, planner.restarts)

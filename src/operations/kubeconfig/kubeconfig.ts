@@ -1,10 +1,11 @@
-import { regionOf } from '../../context/open-context.ts'
+import { assertOwner } from '../../context/assert-owner.ts'
+import { openAccount } from '../../context/open-context.ts'
 import type { Settings } from '../../decisions/settings/settings.ts'
 import { clustersIn } from '../../decisions/state/expiry.ts'
 import { impendingExpiry } from '../../decisions/state/kubeconfig.ts'
 import { didYouMean } from '../../decisions/values/did-you-mean.ts'
 import { assertSameCluster } from '../../phases/assert-same-cluster.ts'
-import { type AwsClients, awsClients } from '../../platform/aws/clients.ts'
+import type { AwsClients } from '../../platform/aws/clients.ts'
 import { findInstances } from '../../platform/aws/instances.ts'
 import type { ActionIo } from '../../runtime/define-action.ts'
 import { UserError } from '../../runtime/errors.ts'
@@ -12,11 +13,13 @@ import { step } from '../../runtime/next-step.ts'
 import { exportAccess, writeKubeconfig } from '../frame/api-access.ts'
 
 export async function runKubeconfig(
-  inputs: Pick<Settings, 'cluster-name' | 'aws-region' | 'api-access'>,
+  inputs: Pick<Settings, 'cluster-name' | 'cluster-owner' | 'aws-region' | 'api-access'>,
   io: ActionIo<'kubeconfig-path'>,
 ): Promise<void> {
   const { 'cluster-name': clusterName, 'aws-region': region, 'api-access': apiAccess } = inputs
-  const access = { aws: awsClients(regionOf(region, io.env)), spec: { clusterName, apiAccess } }
+  const spec = { clusterName, clusterOwner: inputs['cluster-owner'], apiAccess }
+  const access = { ...openAccount(region, io), spec, env: io.env }
+  await assertOwner(access)
   await assertSameCluster(access.aws, clusterName, io)
   const file = await writeKubeconfig(access, io)
   if (!file) {

@@ -1,5 +1,6 @@
 import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
+import { assertOwner } from '../../context/assert-owner.ts'
 import { openContext } from '../../context/open-context.ts'
 import type { Settings } from '../../decisions/settings/settings.ts'
 import { type ClusterNode, clusterNodes } from '../../decisions/state/nodes.ts'
@@ -30,13 +31,20 @@ import { pluralize } from '../../runtime/pluralize.ts'
 import { diagnosePods, type PodDiagnosis } from './diagnose-pods.ts'
 import { CLUSTER_FOLDER, packDiagnoses, writeDiagnoses, writeTexts } from './diagnosis-files.ts'
 
-type LogsInputs = Pick<Settings, 'cluster-name' | 'aws-region'> & Partial<Pick<Settings, 'logs-of'>>
+type LogsInputs = Pick<Settings, 'cluster-name' | 'aws-region'> &
+  Partial<Pick<Settings, 'cluster-owner' | 'logs-of'>>
 
 export async function runNodeLogs(
-  { 'cluster-name': cluster, 'aws-region': region, 'logs-of': logsOf = [] }: LogsInputs,
+  {
+    'cluster-name': cluster,
+    'cluster-owner': clusterOwner,
+    'aws-region': region,
+    'logs-of': logsOf = [],
+  }: LogsInputs,
   io: ActionIo<'directory' | 'archive' | 'cause'>,
 ): Promise<void> {
-  const context = openContext({ clusterName: cluster, awsRegion: region }, io)
+  const context = openContext({ clusterName: cluster, clusterOwner, awsRegion: region }, io)
+  await assertOwner(context)
   const { aws, runner } = context
   const directory = join(io.tempDirectory, 'rke2-diagnose')
   const scoped = { ...io, log: io.log.scoped('logs') }

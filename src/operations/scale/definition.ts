@@ -29,7 +29,7 @@ export const scale = defineOperation({
           'How long draining a node may take. If a PodDisruptionBudget blocks it for longer, the run fails without removing the node.',
         ),
       confirm: confirmInput.describe(
-        'The cluster’s name, to confirm removing nodes whose local volumes would be lost, or whose pods fit nowhere else. Without it, such a run changes nothing.',
+        'The cluster’s name, to confirm removing nodes whose local volumes would be lost, whose pods fit nowhere else, or whose group is missing from `node-groups`. Without it, such a run changes nothing.',
       ),
       'dry-run': dryRunInput.describe('Only show the plan.'),
       ...trafficInputs,

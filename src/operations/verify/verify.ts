@@ -1,3 +1,4 @@
+import { assertOwner } from '../../context/assert-owner.ts'
 import { findJobCluster } from '../../context/chain.ts'
 import type { Context } from '../../context/context.ts'
 import { openContext } from '../../context/open-context.ts'
@@ -50,6 +51,7 @@ export async function runVerifyHa(parsed: VerifyActionInputs, io: ActionIo<Repor
   const options = verifyOptions(inputs, io)
   await awaitEarlierVerifications(context.spec.clusterName, { ...io, log })
   const isSelection = inputs['instance-ids'].length > 0 || inputs['instance-tags'].length > 0
+  if (!isSelection) await assertOwner(context)
   if (!isSelection)
     await assertClusterExists(context).catch(async (error: unknown) => {
       if (io.isWholeJob) throw error

@@ -2,30 +2,31 @@ import type { ClusterRef, Context } from '../../context/context.ts'
 import type { ClusterView } from '../../decisions/state/cluster-view.ts'
 import { isSameRun } from '../../decisions/state/lease.ts'
 import { names } from '../../decisions/state/names.ts'
+import { runRepository } from '../../decisions/state/owner.ts'
 import { NOBODY, type Ownership, type Tags, tagKeys } from '../../decisions/state/tags.ts'
 import { tagParameter } from '../../platform/aws/parameters.ts'
 import type { RunIdentity } from '../../platform/github/run-identity.ts'
 import { runUrl } from '../../platform/github/run-url.ts'
 
-export const ownTags = ({ id, repository }: RunIdentity): Tags => ({
-  [tagKeys.run]: id,
-  [tagKeys.repository]: repository,
-})
+/** Ids are unique without their repository. A guest's id stands beside the owner's repository. */
+const isRun = (id: string, run: RunIdentity): boolean =>
+  isSameRun({ ...run, run: id }, { ...run, run: run.id })
 
 /**
- * Called before a run continues a cluster that another run created. From now on the join token names this run; all other
- * resources keep the tags of the first run. It also says whether the cluster worked before, for a cleanup job after a killed one.
+ * Called before a run continues a cluster that another run created. From now on the join token names this run, but the
+ * cluster keeps its repository, and all other resources keep the tags of the first run. The token also says whether the cluster worked before, for a cleanup job after a killed one.
  * @returns the tags for a token that does not exist yet
  */
 export async function takeOver({ aws, run, spec, changes }: Context, owner: Ownership): Promise<Tags> {
   const isNew = (changes?.progress ?? 'new') === 'new'
-  const tags = { ...ownTags(run), [tagKeys.startedBy]: isNew ? run.id : NOBODY }
+  const ownTags = { [tagKeys.run]: run.id, [tagKeys.repository]: runRepository(owner) ?? run.repository }
+  const tags = { ...ownTags, [tagKeys.startedBy]: isNew ? run.id : NOBODY }
   // This job may complete what another one has failed at.
   const hasFailed = changes?.view.token?.[tagKeys.failedIn] !== undefined
   if (!isNew || owner.run !== run.id || hasFailed)
     await tagParameter(aws.ssm, names.token(spec.clusterName), {
       // While it is unknown whether the cluster has worked, this run doesn't claim to have started it.
-      ...(changes?.mayHaveRun ? ownTags(run) : tags),
+      ...(changes?.mayHaveRun ? ownTags : tags),
       ...(hasFailed && { [tagKeys.failedIn]: NOBODY }),
     })
   return tags
@@ -37,9 +38,9 @@ export const recordFailure = ({ aws, run, spec }: Context<ClusterRef>): Promise<
 
 /** Whether an attempt of this run started the cluster and failed, and nobody has continued it since. */
 function failedInThisRun(token: Tags, run: RunIdentity): boolean {
-  const { [tagKeys.failedIn]: failedIn, [tagKeys.repository]: repository = '' } = token
+  const failedIn = token[tagKeys.failedIn]
   if (!failedIn || failedIn !== token[tagKeys.startedBy] || failedIn !== token[tagKeys.run]) return false
-  return isSameRun({ run: failedIn, repository }, { run: run.id, repository: run.repository })
+  return isRun(failedIn, run)
 }
 
 /** Whether the cluster worked before this attempt of this run. The token is older than the nodes, so those of another run have lost theirs. */
@@ -50,8 +51,12 @@ export const workedBefore = (view: ClusterView, run: RunIdentity): boolean =>
 
 /** Whether this run has created or taken over any of the resources. */
 export const isOwnedBy = ({ owners }: ClusterView, run: RunIdentity): boolean =>
-  owners.some((owner) => isSameRun(owner, { run: run.id, repository: run.repository }))
+  owners.some((owner) => isRun(owner.run, run))
 
 /** URLs of the runs that created the resources; empty when this run created some of them, or no tag names a run. */
-export const otherRuns = (view: ClusterView, run: RunIdentity): string[] =>
-  isOwnedBy(view, run) ? [] : [...new Set(view.owners.map(runUrl))]
+export function otherRuns(view: ClusterView, run: RunIdentity): string[] {
+  if (isOwnedBy(view, run)) return []
+  // The token may name a run that has only taken the cluster over.
+  const creators = view.owners.filter((owner) => owner.run !== view.token?.[tagKeys.run])
+  return [...new Set((creators.length ? creators : view.owners).map(runUrl))]
+}

@@ -1,3 +1,4 @@
+import { findCreator } from '../../context/assert-owner.ts'
 import type { Context } from '../../context/context.ts'
 import { clusterPlace } from '../../context/open-context.ts'
 import { ownership } from '../../context/ownership.ts'
@@ -82,7 +83,8 @@ export async function repairRoles(context: Context): Promise<void> {
   ])
   const spec =
     text === undefined ? given : specOf({ ...parseSettings(text), 'cluster-name': given.clusterName })
-  const owner = await ownership(context, view)
+  // On the user's own machines, the deleted role is what named the owner.
+  const owner = { ...(await ownership(context, view)), ...(await findCreator(aws, given.clusterName)) }
   const common = {
     ...place,
     tags: clusterTags({ ...owner, expiresAt: view.expiresAt || owner.expiresAt }),

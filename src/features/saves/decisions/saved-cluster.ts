@@ -1,5 +1,6 @@
 import * as z from 'zod'
 import { describeExpiry, type ImageDecision, keepIfUnreadable } from '../../../decisions/state/expiry.ts'
+import type { Creator } from '../../../decisions/state/owner.ts'
 import type { TimeReading } from '../../../decisions/state/read-time.ts'
 import { timeTag } from '../../../decisions/state/tags.ts'
 import { cidr } from '../../../decisions/values/values.ts'
@@ -102,6 +103,8 @@ export interface Save extends SaveRef {
   readonly expiresAt: number
   /** What the expiry tags of its images say. A sweep decides by this. */
   readonly expiry: TimeReading
+  /** Says which repository it belongs to. */
+  readonly creator?: Creator | undefined
 }
 
 /** The save that new copies start from. */

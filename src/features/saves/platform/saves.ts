@@ -1,4 +1,5 @@
 import { names, OWN_PATH } from '../../../decisions/state/names.ts'
+import { readCreator } from '../../../decisions/state/owner.ts'
 import { ABSENT, mergeReadings, readTime } from '../../../decisions/state/read-time.ts'
 import { tagKeys } from '../../../decisions/state/tags.ts'
 import type { AwsClients } from '../../../platform/aws/clients.ts'
@@ -48,6 +49,7 @@ export async function findSaves({ ec2, ssm }: AwsClients, name?: string): Promis
         servers,
         agents,
         expiry,
+        creator: readCreator(tags),
         expiresAt: expiry.state === 'time' ? expiry.at : Number.NaN,
       }
     })
