@@ -71,7 +71,10 @@ test.each([
     const asRun = (id: string) => ({ ...context, run: { id, repository } })
     await provisionNodes.run(asRun(first))
     for (const one of later)
-      await takeOver({ ...asRun(one), changes: { progress: 'started', view: {} } }, { run: first })
+      await takeOver(
+        { ...asRun(one), changes: { progress: 'started', view: {} } },
+        { run: first, repository },
+      )
     const permit = permitDeletion({ ...asRun(id), cluster: 'pr-42', reason: { because: 'created' } })
     expect(await permit.then(Boolean, ({ code }) => code)).toBe(isOwn || 'cluster-preexisting')
   },

@@ -167,7 +167,7 @@ test('scale refuses to leave pods without a node, but counts the nodes that it a
     /default\/web .*node selector/,
     /→ .*labels/,
   )
-  await ok(`scale shop ${groups(GENERAL, { ...GPU, name: 'newer' })}`)
+  await ok(`scale shop ${groups(GENERAL, { ...GPU, count: 0 }, { ...GPU, name: 'newer' })}`)
   expect(pods[0]).toMatchObject({ node: 'shop-agent-3', ready: true })
   await ok(`scale shop ${groups(GENERAL)} --confirm shop`)
   expect(names()).toEqual(['shop-agent-1', 'shop-server-1'])

@@ -189,10 +189,11 @@ test('agents is the total of the groups', () => {
   expect(clusterSpec(given)).toMatchObject({
     spec: { agents: 7, nodeGroups: [{ name: 'arm' }, { name: 'gpu' }] },
   })
-  expect(clusterSpec({ 'cluster-name': 'a' }, `node-groups: ${groups}\nagents: 7`)).toMatchObject({
-    spec: { agents: 7 },
-  })
-  expect(faultsOf({ 'node-groups': groups, agents: '4' })).toMatch(/agents: node-groups has 7 agents/)
+})
+
+test('agents in config is refused beside the input node-groups', () => {
+  const given = { 'node-groups': '[{ name: gpu, count: 1 }]', config: 'agents: 1' }
+  expect(faultsOf(given)).toMatch(/agents: can’t be combined with node-groups/)
 })
 
 test('a group inherits the inputs for all agents', () => {
