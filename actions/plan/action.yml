@@ -115,7 +115,7 @@ inputs:
     description: "Whether the load balancer is `internal` or `internet-facing`. Default: internal."
     required: false
   allowed-cidrs:
-    description: CIDR ranges outside the VPC that may reach the load balancer on ports 6443 and 9345. Without a load balancer, they may reach the servers on 6443. `runner` means this machine’s public address.
+    description: CIDR ranges outside the VPC that may reach the load balancer on ports 6443 and 9345. Without a load balancer, they may reach the servers on 6443. `runner` means this machine’s public address, until the job ends.
     required: false
   expose:
     description: TCP ports that the load balancer forwards to your applications. 80 and 443 go to the ingress controller, others to a hostPort or NodePort.

@@ -165,7 +165,11 @@ export async function startFirst(
       inSandboxes: currentCloud().isOnThisMachine,
     }),
     ordersCharts: currentCloud().isOnThisMachine,
-    storageManifest: storageManifest(spec, { region: context.aws.region, tags }, policy),
+    storageManifest: storageManifest(
+      spec,
+      { region: context.aws.region, tags, rke2Version: first.rke2Version },
+      policy,
+    ),
   })
   answersOf(await runStartScript(context, script, [first]))
   log.info(`${first.name} is starting, with the Cilium values in place`, DETAIL)

@@ -265,7 +265,7 @@ test('runner is the public address from address-url', async () => {
   const ranges = { allowedCidrs: ['10.0.0.0/8', 'runner'], expose: [80], exposeCidrs: [], addressUrl }
   const resolveRanges = () => clientRanges(ranges)
   const resolved = ['10.0.0.0/8', '203.0.113.7/32']
-  expect(await resolveRanges()).toEqual({ allowed: resolved, exposed: resolved })
+  expect(await resolveRanges()).toEqual({ allowed: resolved, exposed: resolved, runner: '203.0.113.7/32' })
   await expect(resolveRanges()).rejects.toFailWith('own-address-unknown', 'IPv4')
 })
 

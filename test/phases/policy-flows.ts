@@ -25,6 +25,7 @@ import { clusterPhases, runStart } from '../../src/operations/start/run-start.ts
 import { sweep } from '../../src/operations/sweep/sweep-clusters.ts'
 import { ensureProtection } from '../../src/phases/lifetime/ensure-protection.ts'
 import { hold } from '../../src/phases/lifetime/hold.ts'
+import { ensureHopLimit } from '../../src/phases/provision/ensure-hop-limit.ts'
 import { repairRoles } from '../../src/phases/provision/repair-roles.ts'
 import { startStopped } from '../../src/phases/provision/switch-machines.ts'
 import { provisionNodes } from '../../src/phases/provision-nodes.ts'
@@ -101,6 +102,12 @@ const protectServers = async (context: Context) =>
 async function protect(_: Cluster, context: Context): Promise<void> {
   await protectServers(context)
   await runPhases([provisionNodes], context)
+}
+
+const OPEN = { servers: 1, agents: 0, expose: [80], 'metadata-hop-limit': 2 }
+
+async function restrict({ nextRun }: Cluster): Promise<void> {
+  await runPhases([provisionNodes, ensureHopLimit], await nextRun({ expose: [], 'metadata-hop-limit': 1 }))
 }
 
 /** A network of the cluster's own, an endpoint, a disk that outlived its machine, and a protection that outlived the setting. */
@@ -209,6 +216,14 @@ async function chainAndProof(cluster: Cluster, context: Context): Promise<void> 
   await loseProfile(cluster, context)
   await verify(cluster, context)
   await replaceServer(context)
+  await narrow(cluster)
+}
+
+/** Another cluster loses a range. */
+async function narrow({ nextRun }: Cluster): Promise<void> {
+  const small = { 'cluster-name': 'pr-43', servers: 1, agents: 0, balancer: 'none' }
+  for (const range of ['0.0.0.0/0', '203.0.113.0/24'])
+    await runPhases([provisionNodes], await nextRun({ ...small, 'allowed-cidrs': [range] }))
 }
 
 /** Somebody deletes the servers' instance profile an hour later. */
@@ -341,6 +356,10 @@ export const flows: Readonly<Record<PolicyRole, Flow>> = {
   'own-machines': { before: async () => {}, run: ownMachines },
   images: { before: async () => {}, run: useBucket },
   protect: { before: ({ context }) => runPhases([provisionNodes], context), run: protect },
+  restrict: {
+    before: async ({ nextRun }) => runPhases([provisionNodes], await nextRun(OPEN)),
+    run: restrict,
+  },
   bake: { before: async () => {}, run: bakeTwice },
   save: { before: async ({ nextRun }) => runPhases(clusterPhases, await nextRun(ON_DEMAND)), run: saveTwice },
   kms: { before: async (cluster) => void (await withSnapshot(cluster)), run: withKey },

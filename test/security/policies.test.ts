@@ -42,6 +42,7 @@ const BENEATH: Partial<Readonly<Record<PolicyRole, readonly PolicyRole[]>>> = {
   kms: ['deploy', 'backup'],
   images: ['deploy'],
   protect: ['deploy'],
+  restrict: ['deploy'],
 }
 
 const withThoseBeneath = (role: PolicyRole): PolicyRole[] => [...(BENEATH[role] ?? []), role]
@@ -101,6 +102,7 @@ const NOT_REACHED: Readonly<Record<PolicyRole, readonly string[]>> = {
   backup: [],
   images: [],
   protect: [],
+  restrict: [],
   access: SESSIONS,
   verify: [CONSOLE],
   teardown: [FOREIGN_TARGETS, ...OUTSIDE_EC2],

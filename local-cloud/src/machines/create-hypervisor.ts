@@ -85,6 +85,8 @@ export async function createHypervisor(options: HypervisorOptions): Promise<Clou
     if (!machine) throw new Error(`the machine ${instanceId} does not exist`)
     return machine
   }
+  const applyHopLimits = () =>
+    inOrder('hop limits', () => router.setHopLimits([...machines.values()].map((one) => one.spec)))
   const byAddress = (address: string) =>
     [...machines.values()].find(({ spec }) => routedIpOf(spec) === address)
   /** With addresses as the machine that asks knows them. */
@@ -119,8 +121,7 @@ export async function createHypervisor(options: HypervisorOptions): Promise<Clou
           },
         })
         machines.set(spec.instanceId, machine)
-        const limit = () => router.setHopLimits([...machines.values()].map((one) => one.spec))
-        await Promise.all([inOrder('hop limits', limit), machine.powerOn()])
+        await Promise.all([applyHopLimits(), machine.powerOn()])
       }),
     start: (id) => inOrder(id, () => machineOf(id).powerOn()),
     stop: (id, how) => inOrder(id, () => machineOf(id).powerOff(how)),
@@ -131,6 +132,11 @@ export async function createHypervisor(options: HypervisorOptions): Promise<Clou
         await machine?.powerOff({ force: true })
         await machine?.discard()
         machines.delete(id)
+      }),
+    setHopLimit: (id, hops) =>
+      inOrder(id, () => {
+        machineOf(id).spec.hopLimit = hops
+        return applyHopLimits()
       }),
     saveDisk: (id, imageId) => inOrder(id, () => machineOf(id).save(imageId)),
     deleteDisk: (imageId) => deleteSavedDisk(store, imageId),

@@ -71,6 +71,7 @@ export interface Hypervisor {
   stop(instanceId: string, options: { force: boolean }): Promise<void>
   /** Stops the machine and deletes its disk. */
   destroy(instanceId: string): Promise<void>
+  setHopLimit(instanceId: string, hops: number): Promise<void>
   /** Copies the disk of a machine that is off, for machines that are created from the image later. */
   saveDisk(instanceId: string, imageId: string): Promise<void>
   deleteDisk(imageId: string): Promise<void>

@@ -1,6 +1,9 @@
 import { list } from '../values/values.ts'
 import { INGRESS_RULES, type IngressRule } from './port-matrix.ts'
 
+/** The description by which later runs recognize these rules. */
+export const BETWEEN_NODES = 'ports-between-nodes'
+
 const PORTS = /^(\d{1,5})(?:-(\d{1,5}))?(?:\/(tcp|udp))?$/
 
 /** `9100`, `7946/udp` or `8000-8010`. */
@@ -12,7 +15,7 @@ function ruleOf(text: string): IngressRule | undefined {
     protocol: protocol as 'tcp' | 'udp',
     ports: [first, last],
     from: 'nodes',
-    why: 'ports-between-nodes',
+    why: BETWEEN_NODES,
   }
 }
 

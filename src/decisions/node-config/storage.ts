@@ -5,7 +5,8 @@ import { objectsIn } from '../settings/manifests.ts'
 import type { ClusterSpec } from '../settings/spec.ts'
 import { writeYaml } from '../values/write-yaml.ts'
 import type { YamlObject } from '../values/yaml-object.ts'
-import { type CloudPlace, EBS_CLASS, ebsStorage } from './ebs-storage.ts'
+import { type CloudPlace, ebsController } from './ebs-controller.ts'
+import { EBS_CLASS, ebsChart } from './ebs-storage.ts'
 import { LOCAL_PROVISIONER, localPathStorage } from './local-path-storage.ts'
 import { serverConfig } from './rke2-config.ts'
 
@@ -20,7 +21,8 @@ function storageObjects(spec: ClusterSpec, place: CloudPlace, policy: FailurePol
   if (spec.storage === 'ebs') {
     const names = storageClasses(spec.manifests).map((one) => at(one, 'metadata.name'))
     // Helm does not install a chart whose objects exist.
-    return [ebsStorage(spec, place, names.includes(EBS_CLASS) ? 'none' : own ? 'another' : 'default', policy)]
+    const chart = ebsChart(names.includes(EBS_CLASS) ? 'none' : own ? 'another' : 'default', policy)
+    return [chart, ...ebsController(spec.clusterName, place)]
   }
   if (spec.storage === 'none' || own) return []
   return localPathStorage(String(serverConfig(spec)['system-default-registry'] ?? 'docker.io'))

@@ -12,6 +12,7 @@ import { groups, ownNetwork } from './network.ts'
 import { roles } from './node-role.ts'
 import { leases, nodes, outsideEc2 } from './nodes.ts'
 import type { Permission } from './permission.ts'
+import { restrictions } from './restrictions.ts'
 import { apiAccess, sessions } from './sessions.ts'
 
 /** Every permission that the actions need, and why. sts:GetCallerIdentity needs none, and sts:AssumeRoleWithWebIdentity needs a trust policy. */
@@ -36,4 +37,5 @@ export const permissions: readonly Permission[] = [
   ...savedClusters,
   ...keys,
   ...clusterBucket,
+  ...restrictions,
 ]

@@ -25,8 +25,8 @@ export const groups: readonly Permission[] = [
   ...on(
     ec2('security-group'),
     deploy,
-    'open the required ports',
-    ['ec2:AuthorizeSecurityGroupIngress'],
+    'open the required ports, and close what the settings don’t allow',
+    ['ec2:AuthorizeSecurityGroupIngress', 'ec2:RevokeSecurityGroupIngress'],
     OURS,
   ),
   ...on(

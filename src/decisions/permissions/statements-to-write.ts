@@ -1,9 +1,22 @@
-type NamedStatement = { readonly Sid?: string | undefined }
+import { settingStatements } from './node-policy.ts'
+
+type NamedStatement = { readonly Sid?: string | undefined; readonly Action?: unknown }
 
 const textOf = ({ Sid: _, ...rest }: NamedStatement) => JSON.stringify(rest)
 
-/** Those for a bucket or registry that the settings named once. */
-const isForSetting = ({ Sid = '' }: NamedStatement) => /^(Backup|Settings)\d/.test(Sid)
+const ANY_SETTINGS = { rke2Config: { 'image-credential-provider-config': 'any', 'etcd-s3-bucket': 'any' } }
+const actionsText = ({ Action }: NamedStatement) => JSON.stringify(Action)
+
+/** Those for a bucket or registry that the settings named once. The ones for `rke2-config` have no Sid, and are recognized by their actions. */
+const isForSetting = (statement: NamedStatement) =>
+  /^(Backup|Settings)\d/.test(statement.Sid ?? '') ||
+  settingStatements(ANY_SETTINGS, 'aws').map(actionsText).includes(actionsText(statement))
+
+/** Whether the new policy takes away a bucket or registry. */
+export const revokesAccess = (
+  next: readonly NamedStatement[],
+  current: readonly NamedStatement[] = [],
+): boolean => current.some((one) => isForSetting(one) && !next.map(textOf).includes(textOf(one)))
 
 /**
  * What a role's policy has to be replaced with; undefined if it can stay.

@@ -1,7 +1,7 @@
 import { cidrFault } from '../values/cidr.ts'
 import { checked, choice, duration, httpUrl, list, serverNameFault } from '../values/values.ts'
 import { exposedPorts } from './exposed-ports.ts'
-import { NEW_CLUSTER, RESTART, removesItems, SERVER_PHASES, type Setting } from './setting.ts'
+import { NEW_CLUSTER, RESTART, SERVER_PHASES, type Setting } from './setting.ts'
 
 // In seconds.
 const SHORTEST_TIMEOUT = 600
@@ -10,12 +10,6 @@ const SHORTEST_TIMEOUT = 600
 export const RUNNER = 'runner'
 
 const clientRanges = list((item) => (item === RUNNER ? undefined : cidrFault(item)))
-
-const RANGES_ARE_ADDED = {
-  when: removesItems,
-  advice:
-    'new ranges are added. To remove old ranges, revoke their rules in the load balancer’s security group',
-} as const
 
 /** How clients reach the API and applications. */
 export const accessSettings = {
@@ -63,16 +57,16 @@ export const accessSettings = {
     schema: choice('internal', 'internet-facing').prefault('internal'),
     description: 'Whether the load balancer is `internal` or `internet-facing`.',
     only: { machines: 'ec2' },
-    onChange: NEW_CLUSTER,
+    onChange: { ...NEW_CLUSTER, restricts: (next) => next === 'internal' },
     actions: ['provision-nodes'],
     inCopy: 'public',
   },
   'allowed-cidrs': {
     schema: clientRanges.prefault(''),
     description:
-      'CIDR ranges outside the VPC that may reach the load balancer on ports 6443 and 9345. Without a load balancer, they may reach the servers on 6443. `runner` means this machine’s public address.',
+      'CIDR ranges outside the VPC that may reach the load balancer on ports 6443 and 9345. Without a load balancer, they may reach the servers on 6443. `runner` means this machine’s public address, until the job ends.',
     only: { machines: 'ec2' },
-    onChange: RANGES_ARE_ADDED,
+    onChange: 'applied',
     actions: ['provision-nodes'],
     inCopy: 'public',
   },
@@ -80,11 +74,7 @@ export const accessSettings = {
     schema: exposedPorts.prefault(''),
     description:
       'TCP ports that the load balancer forwards to your applications. 80 and 443 go to the ingress controller, others to a hostPort or NodePort.',
-    onChange: {
-      when: removesItems,
-      advice:
-        'new ports are added. To close old ports, delete their listeners and target groups from the load balancer',
-    },
+    onChange: 'applied',
     actions: ['provision-nodes', 'local'],
     valueName: 'PORTS',
     inCopy: 'free',
@@ -92,12 +82,7 @@ export const accessSettings = {
   'expose-cidrs': {
     schema: clientRanges.prefault(''),
     description: 'CIDR ranges outside the VPC that may reach the exposed ports. Default: `allowed-cidrs`.',
-    onChange: {
-      ...RANGES_ARE_ADDED,
-      // Exposed ports without ranges of their own are open to `allowed-cidrs`.
-      when: (next, old, { expose = [], 'allowed-cidrs': allowed = [] }) =>
-        removesItems(next, old.length || ![expose].flat().length ? old : [allowed].flat()),
-    },
+    onChange: 'applied',
     actions: ['provision-nodes'],
     inCopy: 'public',
   },

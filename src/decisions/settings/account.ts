@@ -22,7 +22,7 @@ export const accountSettings = {
     schema: text(/^[\w+=,.@-]{1,128}$/, 'must be the name of an instance profile').optional(),
     description: 'Existing instance profile for all nodes. Default: new profiles for servers and agents.',
     only: { machines: 'ec2' },
-    onChange: NEW_MACHINES,
+    onChange: { ...NEW_MACHINES, restricts: () => true },
     actions: ['provision-nodes', 'bake-image'],
     valueName: 'NAME',
     inCopy: 'free',
@@ -33,7 +33,7 @@ export const accountSettings = {
       'must be the ARN of a policy: arn:aws:iam::123456789012:policy/name',
     ).optional(),
     description: 'Permissions boundary for the nodes’ IAM roles.',
-    onChange: NEW_CLUSTER,
+    onChange: { ...NEW_CLUSTER, restricts: Boolean },
     actions: ['invite-machines', 'provision-nodes', 'bake-image'],
     valueName: 'ARN',
     inCopy: 'free',
@@ -56,7 +56,7 @@ export const accountSettings = {
     ).optional(),
     description:
       'ARN of the KMS key for the cluster’s tokens, kubeconfig and settings. Default: the key from `rke2-action setup`, otherwise aws/ssm, which the whole account can use.',
-    onChange: NEW_CLUSTER,
+    onChange: { ...NEW_CLUSTER, restricts: Boolean },
     actions: ['invite-machines', 'provision-nodes', 'bake-image'],
     inCopy: 'free',
     // Older stored settings have no value for it.
@@ -67,10 +67,7 @@ export const accountSettings = {
     description:
       'Hop limit of the instance metadata service. At 1, only host-network pods can get a node’s AWS credentials. Above 1, any pod can, and a server’s credentials give admin access to the cluster.',
     only: { machines: 'ec2' },
-    onChange: {
-      advice:
-        'existing machines are not changed. Use aws ec2 modify-instance-metadata-options, or launch new machines',
-    },
+    onChange: 'applied',
     actions: ['provision-nodes'],
     inCopy: 'free',
   },

@@ -66,7 +66,10 @@ export function desiredSettings(
   const isAppliedByRestart = (name: string) => situation.restarts && restart.names.includes(name)
   return {
     spec,
-    faults: validateSettings(settings, chosen).filter(({ input }) => !unknown.includes(input)),
+    faults: [
+      ...validateSettings(settings, chosen).filter(({ input }) => !unknown.includes(input)),
+      ...restrictionFaults(comparison),
+    ],
     changed: changed
       .filter((name) => !immutable.includes(name))
       .map((name) => `${name}: ${describeChange(name, current[name], requested[name])}`),
@@ -149,6 +152,18 @@ function validateSettings(settings: KnownSettings, chosen: KnownSettings): Input
   const known = withoutUnknown(settings) as Partial<Settings>
   return [...groupFaults(chosen, settings), ...validateCombinations(known), ...backupFaults(known)]
 }
+
+/** Refuses a stricter value that the running cluster can't get. */
+const restrictionFaults = ({ changed, requested, current }: SettingComparison): InputError[] =>
+  changed
+    .filter(
+      (name) =>
+        current[name] !== UNKNOWN && unappliedChange(name)?.restricts?.(requested[name], current[name]),
+    )
+    .map((name) => ({
+      input: name,
+      message: `a running cluster can’t get this change (${describeChange(name, current[name], requested[name])}), and would stay as open as it is. Create a new cluster with another cluster-name, or leave this setting out`,
+    }))
 
 const rulesOf = (name: string) => findEntry(name)?.stored ?? {}
 

@@ -84,13 +84,16 @@ export const exposedPorts = z
   })
   .transform((ports) => [...new Set(ports.map(toExposed))].toSorted((a, b) => nodePortOf(a) - nodePortOf(b)))
 
+/** The description by which later runs recognize these rules. */
+export const EXPOSED = 'application traffic'
+
 /** Lets the load balancer reach exposed ports of the nodes. */
 export const exposingRules = (ports: readonly number[]): IngressRule[] =>
   ports.map((port) => ({
     protocol: 'tcp',
     ports: [port, port],
     from: 'balancer',
-    why: 'application traffic',
+    why: EXPOSED,
   }))
 
 /** The ports of RKE2's ingress controllers, which they open on every node where they run. */

@@ -39,7 +39,8 @@ export const networkSettings = {
       .prefault(''),
     description: 'Up to four extra security groups for all machines.',
     only: { machines: 'ec2' },
-    onChange: NEW_MACHINES,
+    // A run that removes a group fails until no machine has it.
+    onChange: { ...NEW_MACHINES, when: (next, old) => removesItems(old, next) },
     actions: ['provision-nodes', 'bake-image'],
     inCopy: 'network',
   },
@@ -48,10 +49,7 @@ export const networkSettings = {
     description:
       'Extra ports to open between nodes, such as 9100, 7946/udp or 8000-8010. NodePorts are already open.',
     only: { machines: 'ec2' },
-    onChange: {
-      when: removesItems,
-      advice: 'new ports are opened. To close old ports, revoke their rules in the nodes’ security group',
-    },
+    onChange: 'applied',
     actions: ['provision-nodes'],
     valueName: 'PORTS',
     inCopy: 'free',

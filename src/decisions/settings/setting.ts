@@ -61,6 +61,8 @@ export interface Unapplied {
   readonly advice: string
   /** Another value would break the cluster, such as a second range for pods: new resources get the old one too. */
   readonly fixed?: true
+  /** Whether the new value allows less than the old one. The run then fails, because what it forbids would stay possible. */
+  restricts?(next: unknown, old: unknown): boolean
   /** RKE2 reads it when it starts, so `upgrade` applies it, which needs it as an input. */
   readonly restarts?: true
   /** For lists, and flags that add something: whether a change is of this kind. A run applies the others. */

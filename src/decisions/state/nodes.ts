@@ -38,6 +38,10 @@ export interface ClusterNode {
   /** Undefined until EC2 shows it. */
   readonly vpcId?: string
   readonly subnetId?: string
+  /** Ids of an EC2 instance's security groups. */
+  readonly securityGroups?: readonly string[]
+  /** How far answers of EC2's metadata service travel. */
+  readonly hopLimit?: number | undefined
   /** Availability zone name: eu-west-1a. */
   readonly zone: string
   readonly instanceType: string

@@ -12,7 +12,7 @@ import { userTags } from '../../decisions/state/user-tags.ts'
 import { recordFailure } from '../../phases/leftovers/cluster-owner.ts'
 import { hold } from '../../phases/lifetime/hold.ts'
 import { renewNow } from '../../platform/aws/account.ts'
-import { awsClients } from '../../platform/aws/clients.ts'
+import { type AwsClients, awsClients } from '../../platform/aws/clients.ts'
 import { currentCloud } from '../../platform/aws/cloud.ts'
 import { credentialFault } from '../../platform/aws/errors.ts'
 import { callerIdentity } from '../../platform/aws/identity.ts'
@@ -26,6 +26,7 @@ import { readInputs } from '../../runtime/inputs.ts'
 import { lifeOf } from '../../runtime/process-mark.ts'
 import { awaitsVerdict, finishVerification, stopVerification } from '../../verify/finish-verification.ts'
 import { closeApiAccess } from './api-access.ts'
+import { closeRunnerAddress } from './close-runner-address.ts'
 import { deleteWithJob, reportRunningCluster } from './delete-with-job.ts'
 import { explainFailure } from './explain-failure.ts'
 import { stopHeartbeat, stopRecorders } from './recording.ts'
@@ -48,6 +49,7 @@ export async function endJob(
   const lease = leaseContext(record, io)
   const job = { ended, status: jobStatus }
   const failure = await awaitVerdict(job, io)
+  let openAddress: JobFailure | undefined
   try {
     await stopHeartbeat(record.clusterName, io)
     if (!ended && record.heldLease) await undo?.(record)
@@ -57,6 +59,8 @@ export async function endJob(
     if (!currentCloud().endsWithJob || io.isWholeJob)
       await finishCluster({ ...record, failed }, lease, job, io)
   } finally {
+    // The next job may have the same address, so the lease goes last.
+    openAddress = await closeRunnerAddress(lease, record, io)
     if (!record.leavesLease)
       await releaseLeases(lease).catch((error: unknown) =>
         io.log.warning(
@@ -65,7 +69,8 @@ export async function endJob(
       )
     await stopRecorders(record.clusterName, io)
   }
-  if (failure) throw failure
+  const jobFailure = openAddress ?? failure
+  if (jobFailure) throw jobFailure
   if (!io.isWholeJob) endChain(record.clusterName, io, ended && !hasFailed({ ...job, ...record }))
 }
 
@@ -150,7 +155,7 @@ const jobStatusOf = (env: ActionIo['env']): string => readInputs(z.object(jobSta
 export function leaseContext(
   spec: ClusterRef & Partial<Pick<ClusterSpec, 'awsRegion' | 'tags'> & Pick<JobRecord, 'job'>>,
   io: ActionIo,
-): LeaseContext {
+): LeaseContext & { readonly aws: AwsClients } {
   const account = openAccount(spec.awsRegion, io)
   return {
     ...account,

@@ -6,6 +6,7 @@ import { readRequest } from '../../context/read-spec.ts'
 import { withRunningVersions } from '../../context/running-versions.ts'
 import { noteUserSettings, pointToSettings, readUserSettings } from '../../context/user-settings.ts'
 import { withRenewedCredentials } from '../../context/with-renewed-credentials.ts'
+import { allowsRunner } from '../../decisions/network/group-rules.ts'
 import { isSameRun } from '../../decisions/state/lease.ts'
 import { assertSameCluster } from '../../phases/assert-same-cluster.ts'
 import { withExpiryExtended } from '../../phases/lifetime/ensure-expiry.ts'
@@ -67,6 +68,7 @@ export async function operate<Inputs extends Parsed, Planned extends Plan, Outpu
       const work = operation.work(planned, inputs, { ...io, note })
       // Register the teardown after planning, so that a mistyped name can't delete another cluster.
       note({ heldLease: true, ...(await prepareTeardown(context, work, io)) })
+      note({ allowsRunner: allowsRunner(context.spec) })
       if (work.explainsFailure) {
         note({ logsOf: spec.logsOf })
         prepareRecording(opened, io)

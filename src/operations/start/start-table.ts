@@ -17,6 +17,7 @@ import { joinServers } from '../../phases/join-servers.ts'
 import { confirmProtection } from '../../phases/lifetime/ensure-protection.ts'
 import { endCordons, warnAboutEmptyVolumes } from '../../phases/nodes/earlier-runs.ts'
 import { startOthers } from '../../phases/nodes/start-others.ts'
+import { ensureHopLimit } from '../../phases/provision/ensure-hop-limit.ts'
 import { provisionNodes } from '../../phases/provision-nodes.ts'
 import { finishRemovals } from '../../phases/remove-nodes.ts'
 
@@ -182,9 +183,17 @@ export const START_TABLE: readonly (StartRow | StartGroup)[] = [
     phase: () => confirmProtection,
   },
   {
+    name: 'hop-limit',
+    description: 'gives existing machines `metadata-hop-limit`, once the EBS driver works with it',
+    after: ['protect'],
+    action: 'provision-nodes',
+    isCore: true,
+    phase: () => ensureHopLimit,
+  },
+  {
     name: 'publish-ports',
     description: 'opens the ports of `expose` on the runner, with `cloud: local`',
-    after: ['protect'],
+    after: ['hop-limit'],
     action: 'provision-nodes',
     phase: () => publishPorts,
   },

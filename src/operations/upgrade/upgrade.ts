@@ -19,6 +19,7 @@ import { certificateNames, storePolicies } from '../../phases/nodes/install-on.t
 import { readPlacement } from '../../phases/nodes/read-placement.ts'
 import { ensureLivingServers } from '../../phases/nodes/redirect-nodes.ts'
 import { ensureKubeconfig } from '../../phases/nodes/store-kubeconfig.ts'
+import { ensureHopLimit } from '../../phases/provision/ensure-hop-limit.ts'
 import { tryEnsurePolicies } from '../../phases/provision/ensure-policies.ts'
 import type { ActionIo } from '../../runtime/define-action.ts'
 import type { Parsed } from '../../runtime/inputs.ts'
@@ -85,7 +86,6 @@ export const upgrade: Operation<
     }
     // RKE2 may have renewed its certificates since the kubeconfig was stored.
     const renewKubeconfig = (context: Context) => ensureKubeconfig(context, writer)
-    const settle = (context: Context) => storeSettings(context, context.changes?.afterRestart)
     const first: Phases = [
       confirmProtection,
       routeTailnet,
@@ -207,10 +207,24 @@ async function prepareSettings(context: Context, servers: ConfigChange): Promise
   await allowSettings(context)
 }
 
-async function allowSettings(context: Context): Promise<void> {
-  const { spec, changes } = context
+/** Whether the settings that nodes have before the restart need other rights than the new ones. */
+function changesRights({ spec, changes }: Context): boolean {
   const rightsOf = (settings: Context['spec']) => JSON.stringify(settingStatements(settings, 'aws'))
-  if ((changes?.formers ?? []).every((former) => rightsOf(former) === rightsOf(spec))) return
+  return (changes?.formers ?? []).some((former) => rightsOf(former) !== rightsOf(spec))
+}
+
+async function allowSettings(context: Context): Promise<void> {
+  const { spec } = context
+  if (!changesRights(context)) return
   await tryEnsurePolicies(context)
   if (spec.instanceProfile || spec.permissionsBoundary) await checkSnapshotRights(context)
+}
+
+/** Once all nodes have the new settings: takes away what only the old ones needed, and stores the new ones. */
+async function settle(context: Context): Promise<void> {
+  const { changes } = context
+  if (changes && changesRights(context))
+    await tryEnsurePolicies({ ...context, changes: { ...changes, formers: [] } })
+  await storeSettings(context, changes?.afterRestart)
+  await ensureHopLimit(context)
 }

@@ -1,8 +1,9 @@
 import type { Context } from '../../context/context.ts'
 import { retryUntilVisible } from '../../context/retry-until-visible.ts'
+import { unknownSettings } from '../../context/unknown-settings.ts'
 import { isTerminatedTarget } from '../../decisions/balancer/target-health.ts'
 import { type Subnet, zonesWithoutBalancers } from '../../decisions/network/network-faults.ts'
-import { BALANCED_PORTS } from '../../decisions/network/port-matrix.ts'
+import { BALANCED_PORTS, isBalanced } from '../../decisions/network/port-matrix.ts'
 import { names } from '../../decisions/state/names.ts'
 import { type ClusterNode, idsOf } from '../../decisions/state/nodes.ts'
 import type { Tags } from '../../decisions/state/tags.ts'
@@ -15,6 +16,8 @@ import {
   type TargetGroup,
 } from '../../platform/balancer/network-balancer.ts'
 import {
+  deleteListener,
+  deleteTargetGroup,
   deregisterTargets,
   ensureTargetGroup,
   registerTargets,
@@ -31,7 +34,8 @@ export async function ensureBalancer(
   const { spec, aws, log } = context
   const { network, securityGroup, tags } = options
   const name = names.loadBalancer(spec.clusterName)
-  const existing = await findLoadBalancer(aws.elb, name)
+  const found = await findLoadBalancer(aws.elb, name)
+  const existing = found && (await closeFormerPorts(context, found))
   // AWS lists a target group only once its listener exists, which is created last.
   const isComplete = (port: number) => existing?.targetGroups.some((group) => group.port === port)
   const missing = [...BALANCED_PORTS, ...spec.expose].filter((port) => !isComplete(port))
@@ -70,6 +74,24 @@ export async function ensureBalancer(
   )
   log.info(`load balancer ${balancer.dnsName}: TCP ${missing.join(', ')}, cross-zone`)
   return { ...balancer, targetGroups: [...(existing?.targetGroups ?? []), ...targetGroups] }
+}
+
+/** Deletes our listeners and target groups of ports that `expose` doesn't list. @returns the balancer without them */
+async function closeFormerPorts(context: Context, balancer: LoadBalancer): Promise<LoadBalancer> {
+  const { spec, aws, log } = context
+  if (unknownSettings(context).includes('expose')) return balancer
+  const isOurs = ({ arn, port }: TargetGroup) =>
+    arn.includes(`:targetgroup/${names.targetGroup(spec.clusterName, port)}/`)
+  const former = balancer.targetGroups.filter(
+    (group) => isOurs(group) && !isBalanced(group) && !spec.expose.includes(group.port),
+  )
+  for (const group of former) {
+    await deleteListener(aws.elb, balancer.arn, group)
+    // A group that AWS still counts as in use forwards nothing, and is deleted with the cluster.
+    await deleteTargetGroup(aws.elb, group.arn)
+    log.info(`load balancer ${balancer.dnsName}: TCP ${group.port} is closed`)
+  }
+  return { ...balancer, targetGroups: balancer.targetGroups.filter((group) => !former.includes(group)) }
 }
 
 /** Cross-zone load balancing reaches machines in zones without load balancers too (Network Load Balancers guide, "Availability Zones"). */

@@ -7,6 +7,7 @@ import {
   type TypeFacts,
 } from '../../decisions/machines/machine-pools.ts'
 import { type PlannedMachines, plannedMachines } from '../../decisions/machines/plan.ts'
+import { requestedRanges } from '../../decisions/network/group-rules.ts'
 import { RUNNER } from '../../decisions/settings/access.ts'
 import { capacityOptions } from '../../decisions/settings/capacity-options.ts'
 import type { ClusterSpec } from '../../decisions/settings/spec.ts'
@@ -25,6 +26,7 @@ import { checkNodeRights } from './check-node-rights.ts'
 import { checkSecurityGroups, planNetwork, validateNetwork } from './choose-network.ts'
 import { chooseVersion } from './choose-version.ts'
 import { type PlannedEndpoints, planEndpoints } from './plan-endpoints.ts'
+import { assertGroupsDetached } from './removed-groups.ts'
 
 /** A pool of machines with all that its launches need. */
 export interface ChosenPool extends MachinePool, PoolRequest {
@@ -50,6 +52,7 @@ export interface Choice {
 export async function chooseMachines(context: Context): Promise<Choice> {
   const { spec, aws, log, copy } = context
   const existing = await context.nodes()
+  assertGroupsDetached(context, existing)
   const requested = machinePools(spec)
   const types = describeTypes(
     aws.ec2,
@@ -144,18 +147,18 @@ export interface ClientRanges {
   readonly allowed: readonly string[]
   /** The ranges that may reach the exposed ports. */
   readonly exposed: readonly string[]
+  /** The range that `runner` stands for, if a setting has it. */
+  readonly runner?: string
 }
 
 /** The ranges in the settings, with `runner` replaced by its public address. @throws UserError when that can't be determined */
 export async function clientRanges(spec: ClusterSpec, retry: RetryOptions = {}): Promise<ClientRanges> {
-  const { allowedCidrs, expose, exposeCidrs, addressUrl } = spec
-  const exposed = exposeCidrs.length ? exposeCidrs : allowedCidrs
-  const ranges = { allowed: allowedCidrs, exposed: expose.length ? exposed : [] }
+  const ranges = requestedRanges(spec)
   if (![...ranges.allowed, ...ranges.exposed].includes(RUNNER)) return ranges
   const input = ranges.allowed.includes(RUNNER) ? 'allowed-cidrs' : 'expose-cidrs'
-  const own = `${await ownAddress(addressUrl, input, retry)}/32`
+  const own = `${await ownAddress(spec.addressUrl, input, retry)}/32`
   const resolve = (some: readonly string[]) => some.map((range) => (range === RUNNER ? own : range))
-  return { allowed: resolve(ranges.allowed), exposed: resolve(ranges.exposed) }
+  return { allowed: resolve(ranges.allowed), exposed: resolve(ranges.exposed), runner: own }
 }
 
 async function ownAddress(url: string, input: string, retry: RetryOptions): Promise<string> {

@@ -77,7 +77,7 @@ export function assertStartFits(spec: ClusterSpec, rke2Version: string): void {
     tokenParameter: '',
     ciliumManifest: helmChartConfig(ciliumValues(spec)),
     chartValues: chartValues(config, rke2Version, { inSandboxes: false }),
-    storageManifest: storageManifest(spec, { region: '', tags: {} }, 'abort'),
+    storageManifest: storageManifest(spec, { region: '', tags: {}, rke2Version }, 'abort'),
   })
   const excess = excessBytes(script) + RESERVE
   if (excess > 0)

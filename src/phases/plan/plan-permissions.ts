@@ -1,7 +1,6 @@
 import type { Context } from '../../context/context.ts'
 import { ownerTags } from '../../context/ownership.ts'
 import type { PlannedMachines, PlannedResource } from '../../decisions/machines/plan.ts'
-import { hopLimitOf } from '../../decisions/node-config/ebs-storage.ts'
 import { names } from '../../decisions/state/names.ts'
 import { launchTags, type Tags } from '../../decisions/state/tags.ts'
 import { type DryRun, tryCreateSecurityGroup, tryCreateVpc, tryLaunch } from '../../platform/aws/dry-run.ts'
@@ -65,7 +64,7 @@ export async function tryLaunches({ aws, spec }: Context, choice: Choice, tags: 
         capacityType: launch.first.capacityType,
         imageId: imageOf(choice, launch),
         disks: launch.disks,
-        hopLimit: hopLimitOf(spec, launch.role),
+        hopLimit: spec.metadataHopLimit,
         instanceType: launch.first.instanceType,
         subnetId: choice.network.subnets.find(({ zone }) => zone === launch.first.zone)?.id ?? '',
         securityGroupIds: nodesGroup ? [nodesGroup.id, ...spec.securityGroupIds] : [],

@@ -6,12 +6,9 @@ import { warnAboutLostRegistries } from '../../context/lost-settings.ts'
 import { clusterPlace, reportCaller } from '../../context/open-context.ts'
 import { ownership } from '../../context/ownership.ts'
 import { awaitWithinTimeout, retryUntilVisible } from '../../context/retry-until-visible.ts'
-import { BALANCED_PORTS, INGRESS_RULES, isBalanced } from '../../decisions/network/port-matrix.ts'
-import { rulesBetweenNodes } from '../../decisions/network/ports-between-nodes.ts'
-import { closedPorts } from '../../decisions/node-config/closed-ports.ts'
+import { isBalanced } from '../../decisions/network/port-matrix.ts'
 import { nodePolicy, nodeRights } from '../../decisions/permissions/node-policy.ts'
-import { exposedNodes, exposingRules } from '../../decisions/settings/exposed-ports.ts'
-import { names } from '../../decisions/state/names.ts'
+import { exposedNodes } from '../../decisions/settings/exposed-ports.ts'
 import {
   allNodes,
   type ClusterNode,
@@ -20,14 +17,12 @@ import {
   isLockedByUs,
   type Role,
 } from '../../decisions/state/nodes.ts'
-import { clusterTags, kubernetesTag, type Tags, tagKeys } from '../../decisions/state/tags.ts'
+import { clusterTags, type Tags, tagKeys } from '../../decisions/state/tags.ts'
 import { tryTagging, tryUnlocking } from '../../platform/aws/dry-run.ts'
 import { ignoreErrors } from '../../platform/aws/errors.ts'
 import type { Image } from '../../platform/aws/find-image.ts'
-import { authorizeClients, authorizeNodeTraffic } from '../../platform/aws/ingress-rules.ts'
 import { ensureInstanceProfile } from '../../platform/aws/instance-profile.ts'
 import { findProtections } from '../../platform/aws/instance-protection.ts'
-import { ensureSecurityGroup } from '../../platform/aws/security-groups.ts'
 import type { TargetGroup } from '../../platform/balancer/network-balancer.ts'
 import { runTogether } from '../../platform/nodes/run-together.ts'
 import { allOf } from '../../runtime/all-of.ts'
@@ -36,7 +31,7 @@ import { step, thisStep } from '../../runtime/next-step.ts'
 import { pluralize } from '../../runtime/pluralize.ts'
 import { adoptBalancer } from '../balancer/adopt-balancer.ts'
 import { ensureBalancer, ensureTargets } from '../balancer/ensure-balancer.ts'
-import { type Choice, chooseMachines } from '../choose/choose-machines.ts'
+import { chooseMachines } from '../choose/choose-machines.ts'
 import { assertNoConflicts } from '../choose/conflicting-resources.ts'
 import { takeOver } from '../leftovers/cluster-owner.ts'
 import { confirmExpiry } from '../lifetime/ensure-expiry.ts'
@@ -49,6 +44,7 @@ import { ensureEndpoints } from './ensure-endpoints.ts'
 import { ensureMachines } from './ensure-machines.ts'
 import { ensureNetwork } from './ensure-network.ts'
 import { tryEnsurePolicies } from './ensure-policies.ts'
+import { ensureSecurityGroups } from './ensure-security-groups.ts'
 import { checkLaunches, checkQuorum, checkQuotas } from './preflight.ts'
 
 export const ec2Lifecycle: MachineLifecycle = { provision, remove: terminate, removalObstacles }
@@ -164,51 +160,6 @@ async function removalObstacles({ aws }: Context, instances: readonly ClusterNod
       )
   }
   return obstacles
-}
-
-/** Ids of the cluster's security groups, with their rules: of the nodes, and of the load balancer if there is one. They are created first: their tags name the cluster's owner. */
-async function ensureSecurityGroups(
-  context: Context,
-  { network, ranges }: Pick<Choice, 'network' | 'ranges'>,
-  tags: Tags,
-): Promise<{ nodes: string; balancer: string | undefined }> {
-  const { spec, aws, log } = context
-  const { clusterName } = spec
-  const group = (own: Context, name: string, description: string, more: Tags = {}) =>
-    retryUntilVisible(own, name, () =>
-      ensureSecurityGroup(aws.ec2, { name, description, vpcId: network.vpcId, tags: { ...tags, ...more } }),
-    )
-  // AWS's controllers open ports for their load balancers in the group with this tag.
-  const { key, value } = kubernetesTag(clusterName)
-  const [nodes, balancer] = await runTogether(context, [
-    (own) =>
-      group(own, names.nodesSecurityGroup(clusterName), `RKE2 nodes of ${clusterName}`, { [key]: value }),
-    (own) =>
-      spec.balancer === 'nlb'
-        ? group(own, names.balancerSecurityGroup(clusterName), `Load balancer of ${clusterName}`)
-        : undefined,
-  ])
-  await retryUntilVisible(context, 'the security groups', async () => {
-    await Promise.all([
-      authorizeNodeTraffic(aws.ec2, { nodes, balancer }, [
-        ...INGRESS_RULES,
-        ...exposingRules(spec.expose),
-        ...rulesBetweenNodes(spec.portsBetweenNodes),
-      ]),
-      // Without a load balancer clients use the API on the servers themselves; only nodes need the supervisor.
-      authorizeClients(aws.ec2, balancer ?? nodes, {
-        cidrs: [...network.cidrs, ...ranges.allowed],
-        ports: balancer ? BALANCED_PORTS : [6443],
-      }),
-      balancer &&
-        authorizeClients(aws.ec2, balancer, {
-          cidrs: [...network.cidrs, ...ranges.exposed],
-          ports: spec.expose,
-        }),
-    ])
-  })
-  for (const closed of closedPorts(spec)) log.warning(closed)
-  return { nodes: nodes.id, balancer: balancer?.id }
 }
 
 /** Names of the instance profiles for servers and agents: the user's own, or those that are created for this cluster. */

@@ -3,12 +3,12 @@ import type { Context } from '../../context/context.ts'
 import { clusterPlace } from '../../context/open-context.ts'
 import { retryUntilVisible } from '../../context/retry-until-visible.ts'
 import { nodePolicy } from '../../decisions/permissions/node-policy.ts'
-import { statementsToWrite } from '../../decisions/permissions/statements-to-write.ts'
+import { revokesAccess, statementsToWrite } from '../../decisions/permissions/statements-to-write.ts'
 import type { Role } from '../../decisions/state/nodes.ts'
 import { awsCode } from '../../platform/aws/errors.ts'
 import { putPolicy } from '../../platform/aws/instance-profile.ts'
 import { fetchStatements, parseStatements } from '../../platform/aws/role-statements.ts'
-import { describeError } from '../../runtime/errors.ts'
+import { describeError, firstLineOf, hintOf, UserError } from '../../runtime/errors.ts'
 import { DETAIL } from '../../runtime/events.ts'
 
 /** The one place that changes the policies of a cluster's existing roles: each gets what all settings of the cluster need. A role of the user's own is not changed. */
@@ -22,10 +22,24 @@ export async function ensurePolicies(context: Context, given?: Record<Role, stri
       const current = await fetchStatements(aws.iam, name)
       const Statement = statementsToWrite(desired, current, changes?.isComplete ?? true)
       if (!Statement) return
-      await putPolicy(aws.iam, { name, policy: JSON.stringify({ Version: '2012-10-17', Statement }) })
+      const policy = JSON.stringify({ Version: '2012-10-17', Statement })
+      await putPolicy(aws.iam, { name, policy }).catch((error: unknown) => {
+        const isRefused = awsCode(error) === 'AccessDenied'
+        throw isRefused && revokesAccess(Statement, current) ? accessKept(name, error) : error
+      })
       if (current) log.info(`the policy of the role ${name} now has what the settings need`, DETAIL)
     })
 }
+
+/** It has no `cause`, so that it is not taken for the refusal that `tryEnsurePolicies` tolerates. */
+const accessKept = (role: string, refusal: unknown) =>
+  new UserError(
+    `the role ${role} still reaches a bucket or registry that the settings don’t name: ${firstLineOf(refusal)}`,
+    {
+      code: 'role-keeps-access',
+      hint: hintOf(refusal),
+    },
+  )
 
 /** The same for a run that has other work. A role without the boundary of a later stack, for example, can't be changed. */
 export const tryEnsurePolicies = (context: Context, roles?: Record<Role, string>): Promise<void> =>

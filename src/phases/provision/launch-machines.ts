@@ -4,7 +4,6 @@ import { machineDisks } from '../../decisions/machines/disks.ts'
 import { launchDelays } from '../../decisions/machines/launch-pace.ts'
 import { type CopiedMachine, launchPlan, type PlannedLaunch } from '../../decisions/machines/launch-plan.ts'
 import { changeForCopy, changeText } from '../../decisions/node-config/config-change.ts'
-import { hopLimitOf } from '../../decisions/node-config/ebs-storage.ts'
 import type { CapacityOption } from '../../decisions/settings/capacity-options.ts'
 import { type ClusterNode, type ClusterNodes, nodePrefixOf, type Role } from '../../decisions/state/nodes.ts'
 import { stopsOnShutdown } from '../../decisions/state/shutdown.ts'
@@ -92,7 +91,7 @@ function launchAt(
     capacityType: option.capacityType,
     imageId: pool.imageFound.id,
     disks: machineDisks(pool.imageFound, spec.volumeSize),
-    hopLimit: hopLimitOf(spec, planned.role),
+    hopLimit: spec.metadataHopLimit,
     instanceType: option.instanceType,
     subnetId: required(subnet, `the subnet in ${option.zone}`).id,
     securityGroupIds: [settings.securityGroup, ...spec.securityGroupIds],

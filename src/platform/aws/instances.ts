@@ -118,7 +118,17 @@ export function toInstance(instance: Instance): TaggedInstance {
   }
   const spot = instance.InstanceLifecycle === 'spot'
   const firstLaunchedAt = firstLaunchOf(instance)
-  const node = fromTags && { ...fromTags, ...machine, launchedAt: firstLaunchedAt, ...(spot && { spot }) }
+  const access = {
+    securityGroups: (instance.SecurityGroups ?? []).flatMap(({ GroupId }) => GroupId ?? []),
+    hopLimit: instance.MetadataOptions?.HttpPutResponseHopLimit,
+  }
+  const node = fromTags && {
+    ...fromTags,
+    ...machine,
+    ...access,
+    launchedAt: firstLaunchedAt,
+    ...(spot && { spot }),
+  }
   const { Code: code = '', Message: message = '' } = instance.StateReason ?? {}
   const reason = code ? { code, message } : undefined
   const endedAt = endOf(state, instance.StateTransitionReason)

@@ -7,9 +7,10 @@ import {
   paginateDescribeSecurityGroups,
   type SecurityGroup,
 } from '@aws-sdk/client-ec2'
+import type { GroupRule } from '../../decisions/network/group-rules.ts'
 import type { Tags } from '../../decisions/state/tags.ts'
 import { ignoreErrors, isDeleted } from './errors.ts'
-import { type Leftover, leftoverOf, type Search, searchEc2 } from './leftover.ts'
+import { type Leftover, leftoverOf, type Search, searchEc2, withOurTag } from './leftover.ts'
 import { allPages } from './pages.ts'
 import { tagSpecifications, toFilters } from './tag-list.ts'
 
@@ -30,8 +31,31 @@ export const toLeftoverGroup = ({ GroupId, GroupName, Tags, VpcId }: SecurityGro
 /** An existing group, with its inbound rules. */
 export interface ExistingGroup {
   readonly id: string
-  readonly rules: readonly IpPermission[]
+  readonly rules: readonly GroupRule[]
 }
+
+const toExistingGroup = ({ GroupId = '', IpPermissions = [] }: SecurityGroup): ExistingGroup => ({
+  id: GroupId,
+  rules: IpPermissions.flatMap(toRules),
+})
+
+/** AWS lists all sources of a port in one permission. */
+function toRules(permission: IpPermission): GroupRule[] {
+  const { IpProtocol: protocol = '', FromPort = -1, ToPort = -1 } = permission
+  const rule = (source = '', description = ''): GroupRule => ({
+    protocol,
+    ports: [FromPort, ToPort],
+    source,
+    description,
+  })
+  return [
+    ...(permission.UserIdGroupPairs ?? []).map(({ GroupId, Description }) => rule(GroupId, Description)),
+    ...(permission.IpRanges ?? []).map(({ CidrIp, Description }) => rule(CidrIp, Description)),
+  ]
+}
+
+export const findClusterGroups = async (ec2: EC2Client, cluster: string): Promise<ExistingGroup[]> =>
+  (await groupsBy(ec2, [withOurTag({ cluster })])).map(toExistingGroup)
 
 /** Finds a group by name, or creates it. @throws InvalidGroup.NotFound if EC2 says that it exists, but does not show it yet */
 export async function ensureSecurityGroup(
@@ -73,7 +97,7 @@ async function findGroup(
   { name, vpcId }: { name: string; vpcId: string },
 ): Promise<ExistingGroup | undefined> {
   const [group] = await findGroupsByName(ec2, vpcId, [name])
-  return group?.GroupId ? { id: group.GroupId, rules: group.IpPermissions ?? [] } : undefined
+  return group && toExistingGroup(group)
 }
 
 /** Groups that no longer exist are left out. */

@@ -2,8 +2,10 @@ import {
   CreateListenerCommand,
   CreateTargetGroupCommand,
   type CreateTargetGroupCommandInput,
+  DeleteListenerCommand,
   DeleteTargetGroupCommand,
   DeregisterTargetsCommand,
+  DescribeListenersCommand,
   DescribeTargetGroupsCommand,
   DescribeTargetHealthCommand,
   type ElasticLoadBalancingV2Client,
@@ -63,6 +65,18 @@ export async function ensureTargetGroup(
     ),
   )
   return { arn, port: options.port }
+}
+
+/** Deletes the listener that `ensureTargetGroup` has created for a group. Succeeds if there is none. */
+export async function deleteListener(
+  elb: ElasticLoadBalancingV2Client,
+  LoadBalancerArn: string,
+  { port }: TargetGroup,
+): Promise<void> {
+  const { Listeners = [] } = await elb.send(new DescribeListenersCommand({ LoadBalancerArn }))
+  const { ListenerArn } = Listeners.find(({ Port }) => Port === port) ?? {}
+  if (ListenerArn)
+    await ignoreErrors(['ListenerNotFound'], elb.send(new DeleteListenerCommand({ ListenerArn })))
 }
 
 /** ARN of a target group, by name. One call per name, since ELB fails if any of several names is missing. */

@@ -116,6 +116,8 @@ const jobRecord = z.object({
   job: z.string().optional(),
   /** Whether the post step of an earlier step releases the lease. */
   leavesLease: z.boolean().optional(),
+  /** Whether the step may have opened the cluster to the runner's address. */
+  allowsRunner: z.boolean().optional(),
   /** The process of the step, which a cancellation may not reach. */
   process: z.object({ pid: z.number(), mark: z.string() }),
   /** See EndedJob for these three. */

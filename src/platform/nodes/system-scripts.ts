@@ -4,6 +4,7 @@ import { crashList } from '../../decisions/failures/crash-loop.ts'
 import { compressPython, defineScript, end, pythonProgram } from './define-script.ts'
 import awaitSystemBody from './scripts/kubernetes/await-system.py'
 import componentsBody from './scripts/kubernetes/check-components.py'
+import moveEbsBody from './scripts/kubernetes/move-ebs-controller.py'
 import retireBody from './scripts/kubernetes/retire-manifests.sh'
 import servicePoolBody from './scripts/kubernetes/service-pool.py'
 
@@ -69,4 +70,13 @@ export const moveAppliedManifests = (given: readonly string[]) =>
     body: retireBody,
     settings: { GIVEN: given.join('\n') },
     answer: z.object({ retired: z.number() }),
+  })
+
+/** Takes the next step in replacing the EBS chart's controller. Runs on a server. @param objects the new controller, its DaemonSet last */
+export const moveEbsController = (objects: readonly object[]) =>
+  defineScript({
+    name: 'move-ebs-controller',
+    body: pythonProgram(compressPython(moveEbsBody)),
+    settings: { OBJECTS: JSON.stringify(objects) },
+    answer: z.object({ missing: z.enum(['nothing', 'controller', 'removal', 'foreign']) }),
   })

@@ -1,11 +1,10 @@
 import { expect, test } from '@jest/globals'
 import { parse, parseAllDocuments } from 'yaml'
-import { hopLimitOf } from '../../../src/decisions/node-config/ebs-storage.ts'
 import { ownStorageClass, storageManifest } from '../../../src/decisions/node-config/storage.ts'
 import { clusterSpec } from '../../../src/decisions/settings/spec.ts'
 import { matchesSearch } from '../../../src/platform/aws/leftover.ts'
 
-const PLACE = { region: 'eu-west-1', tags: { 'rke2-action:cluster': 'pr-42' } }
+const PLACE = { region: 'eu-west-1', tags: { 'rke2-action:cluster': 'pr-42' }, rke2Version: 'v1.35.4+rke2r1' }
 
 function specOf(settings = {}) {
   const read = clusterSpec({ 'cluster-name': 'pr-42', ...settings })
@@ -65,24 +64,21 @@ test('storage: none installs nothing', () => {
   expect(manifestFor({ storage: 'none' })).toBe('')
 })
 
+const ebsObjects = (settings = {}) =>
+  parseAllDocuments(manifestFor({ storage: 'ebs', ...settings })).map((document) => document.toJS())
+
 test('the EBS driver is installed even if every agent has taints', () => {
-  expect(parse(manifestFor({ storage: 'ebs' })).spec).toMatchObject({ bootstrap: true })
+  expect(ebsObjects()[0].spec).toMatchObject({ bootstrap: true })
 })
 
 test('a failed chart does not uninstall the EBS driver', () => {
-  expect(parse(manifestFor({ storage: 'ebs' })).spec.failurePolicy).toBe('retry')
+  expect(ebsObjects()[0].spec.failurePolicy).toBe('retry')
 })
 
-const ebsValues = (settings = {}) =>
-  parse(parse(manifestFor({ storage: 'ebs', ...settings })).spec.valuesContent)
+const ebsValues = (settings = {}) => parse(ebsObjects(settings)[0].spec.valuesContent)
 
-test('EBS volumes carry the cluster’s tags, and theirs is the default class unless there is one', () => {
-  const { controller, storageClasses } = ebsValues()
-  expect(controller).toMatchObject({
-    k8sTagClusterId: 'pr-42',
-    extraVolumeTags: PLACE.tags,
-    region: 'eu-west-1',
-  })
+test('the class for EBS is the default one unless there is another', () => {
+  const { storageClasses } = ebsValues()
   expect(storageClasses[0].annotations).toEqual({ [DEFAULT]: 'true' })
   const manifests = { 'own.yaml': classText(marked(DEFAULT)) }
   expect(ebsValues({ manifests }).storageClasses[0].annotations).toEqual({ [DEFAULT]: 'false' })
@@ -94,7 +90,9 @@ test('a StorageClass in manifests with the same name stays, as Helm would not re
 })
 
 test('teardown and sweep find EBS volumes by the tags that the driver sets', () => {
-  const tags = ebsValues().controller.extraVolumeTags
+  const { args } = ebsObjects().at(-1).spec.template.spec.containers[0]
+  const [, key, value] = args.find((one) => one.startsWith('--extra-tags=')).split('=')
+  const tags = { [key]: value }
   expect(
     [{ cluster: 'pr-42' }, { cluster: 'pr-4' }, {}].map((search) => matchesSearch(tags, search)),
   ).toEqual([true, false, true])
@@ -108,9 +106,11 @@ test('tags that keep the EBS driver from starting are refused with it only', () 
   expect(clusterSpec(settings)).toHaveProperty('spec')
 })
 
-test('only servers, where the EBS driver’s controller runs, give credentials to pods', () => {
-  const ebs = specOf({ storage: 'ebs' })
-  expect([hopLimitOf(ebs, 'server'), hopLimitOf(ebs, 'agent')]).toEqual([3, 1])
-  expect(hopLimitOf(specOf({ storage: 'ebs', 'metadata-hop-limit': 5 }), 'server')).toBe(5)
-  expect(hopLimitOf(specOf(), 'server')).toBe(1)
+test('the EBS controller runs on the servers’ own network, in the place of the chart’s', () => {
+  const objects = ebsObjects()
+  expect(objects[0].spec.set).toEqual({ nodeComponentOnly: 'true' })
+  expect(objects.at(-1).spec.template.spec).toMatchObject({
+    hostNetwork: true,
+    nodeSelector: { 'node-role.kubernetes.io/control-plane': 'true' },
+  })
 })

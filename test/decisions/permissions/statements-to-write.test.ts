@@ -16,6 +16,7 @@ test.each([
     false,
     [backup('b'), volumes],
   ],
+  ['has a former registry', [agent], [agent, { Action: 'ecr:GetAuthorizationToken' }], true, [agent]],
   ['can’t be read', [agent], undefined, true, [agent]],
   ['can’t be read, with unknown settings', [agent], undefined, false, undefined],
 ])('a policy that %s', (_, desired, current, isComplete, expected) => {

@@ -17,6 +17,8 @@ export const versionOf = (channel: string): string => CHANNELS[channel] ?? chann
 export function answerOthers(fleet: Fleet, { host, path, ca }: Request): Response {
   if (path.includes('/channels/'))
     return { status: 302, headers: { location: `/releases/tag/${versionOf(path.replace(/.*\//, ''))}` } }
+  // For `address-url`: /address/192.0.2.7
+  if (path.startsWith('/address/')) return { status: 200, body: path.replace('/address/', '') }
   if (path.includes('/sha256sum-')) return { status: 200 }
   if (path !== '/readyz')
     throw Object.assign(new Error(`getaddrinfo ENOTFOUND ${host}`), { code: 'ENOTFOUND' })

@@ -35,6 +35,7 @@ function evictPods(datastore: Datastore, on: OnMachine, from: string): void {
 
 /** The scripts that look at pods and volumes, and move pods. */
 export const placementScripts: Scripts = {
+  'move-ebs-controller': () => ({ missing: 'nothing' }),
   'read-placement': withApi((datastore, on) =>
     packedFile(JSON.stringify({ ...datastore.workloads, nodes: nodesOf(datastore, on) })),
   ),

@@ -52,6 +52,7 @@ export function fakeHypervisor({ world, answer }: FakeHypervisorOptions): FakeHy
       specs.delete(instanceId)
       await off(instanceId)
     },
+    setHopLimit: async () => {},
     saveDisk: async () => {},
     deleteDisk: async () => {},
     consoleOutput: () => '',

@@ -13,6 +13,7 @@ export function serializePower(hypervisor: Hypervisor): Hypervisor {
     start: (id) => queued(id, () => hypervisor.start(id)),
     stop: (id, options) => queued(id, () => hypervisor.stop(id, options)),
     destroy: (id) => queued(id, () => hypervisor.destroy(id)).finally(() => last.delete(id)),
+    setHopLimit: (id, hops) => queued(id, () => hypervisor.setHopLimit(id, hops)),
     saveDisk: (id, imageId) => queued(id, () => hypervisor.saveDisk(id, imageId)),
     deleteDisk: (imageId) => hypervisor.deleteDisk(imageId),
     consoleOutput: (id) => hypervisor.consoleOutput(id),

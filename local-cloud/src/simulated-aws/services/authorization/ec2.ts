@@ -191,6 +191,7 @@ export const ec2Rules: Rules = {
     ...passProfile(world, IamInstanceProfile),
   ],
   GetConsoleOutput: ofInstance,
+  ModifyInstanceMetadataOptions: ofInstance,
   DeleteVolume: (world, { VolumeId: id = '' }) => [existingResource(world, id)],
   CreateImage: createImage,
   DeregisterImage: deregisterImage,

@@ -2,6 +2,7 @@ import type {
   DescribeInstanceAttributeRequest,
   GetConsoleOutputRequest,
   ModifyInstanceAttributeRequest,
+  ModifyInstanceMetadataOptionsRequest,
 } from '@aws-sdk/client-ec2'
 import { AwsFault } from '../../wire/service.ts'
 import type { Instance } from '../../world/instance.ts'
@@ -92,6 +93,27 @@ export async function modifyInstanceAttribute(
   if (!groupIds || !nic) return
   world.interfaces.set(nic.id, { ...nic, groupIds })
   await cloud.syncNetwork()
+}
+
+/** EC2's API reference: "Possible values: Integers from 1 to 64". */
+export async function modifyInstanceMetadataOptions(
+  { world, hypervisor }: Cloud,
+  input: ModifyInstanceMetadataOptionsRequest,
+) {
+  const instance = instanceById(world, input.InstanceId)
+  const hopLimit = input.HttpPutResponseHopLimit ?? instance.hopLimit
+  if (hopLimit < 1 || hopLimit > 64)
+    throw new AwsFault(
+      'InvalidParameterValue',
+      `Value (${hopLimit}) for parameter HttpPutResponseHopLimit is invalid.`,
+    )
+  endDryRun(input)
+  world.instances.set(instance.id, { ...instance, hopLimit })
+  await hypervisor.setHopLimit(instance.id, hopLimit)
+  return {
+    InstanceId: instance.id,
+    InstanceMetadataOptions: { State: 'pending' as const, HttpPutResponseHopLimit: hopLimit },
+  }
 }
 
 export function getConsoleOutput({ world, hypervisor }: Cloud, input: GetConsoleOutputRequest) {

@@ -60,6 +60,10 @@ export const ec2Operations: Readonly<Record<string, Operation>> = {
   StopInstances: operation(stopInstances, ['InstanceIds', 'DryRun', 'Force', 'SkipOsShutdown']),
   StartInstances: operation(startInstances, ['InstanceIds', 'DryRun']),
   DescribeInstanceAttribute: operation(attributes.describeInstanceAttribute, ['Attribute', 'InstanceId']),
+  ModifyInstanceMetadataOptions: operation(attributes.modifyInstanceMetadataOptions, [
+    'InstanceId',
+    'HttpPutResponseHopLimit',
+  ]),
   ModifyInstanceAttribute: operation(attributes.modifyInstanceAttribute, [
     'Attribute',
     'DisableApiStop',
