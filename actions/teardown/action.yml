@@ -26,6 +26,9 @@ inputs:
     description: Timeout for the whole deletion.
     required: false
     default: 20m
+  confirm:
+    description: The cluster’s name. At a terminal, the command asks for it before it erases volumes or your own machines. Workflows and scripts without a terminal don’t need it.
+    required: false
   dry-run:
     description: Only show what would be deleted.
     required: false

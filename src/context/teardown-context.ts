@@ -11,6 +11,8 @@ export interface TeardownContext extends Waiter {
   readonly reason: Reason
   /** The input `protect`, if it was given. */
   readonly protect?: boolean | undefined
+  /** Whether the cluster only existed for a job, so that even its volumes with the reclaim policy Retain are deleted. */
+  readonly endsWithJob?: boolean
 }
 
 /** A teardown that destroy.ts has permitted. */

@@ -3,6 +3,7 @@ import type { LeaseContext } from '../context/lease/acquire-lease.ts'
 import type { Permitted, TeardownContext } from '../context/teardown-context.ts'
 import { describeRemains } from '../decisions/failures/remaining-costs.ts'
 import { viewOf } from '../decisions/state/cluster-view.ts'
+import { isSameRun } from '../decisions/state/lease.ts'
 import { timeTag } from '../decisions/state/tags.ts'
 import { planRestore } from '../features/own-machines/phases/restore-machines.ts'
 import { isByHand } from '../platform/github/run-identity.ts'
@@ -48,7 +49,8 @@ export async function teardownUnlessKept(context: RunTeardown): Promise<Teardown
     )
     return { residue: namesByKind(found), removed: {}, doubtful: [] }
   }
-  const permitted = { ...context, permit: await permitDeletion(context) }
+  const endsWithJob = context.leavesRestToSweep || isCreatedByWorkflow(context, found)
+  const permitted = { ...context, endsWithJob, permit: await permitDeletion(context) }
   if (dryRun) {
     await planRestore(context)
     return planTeardown(permitted)
@@ -74,6 +76,13 @@ async function teardownExpired(context: Permitted, found: readonly Found[]): Pro
   } finally {
     await expired
   }
+}
+
+/** Whether this run of a workflow has created all of the cluster. On the command line, all runs have the same id. */
+function isCreatedByWorkflow({ cluster, run }: RunTeardown, found: readonly Found[]): boolean {
+  const { owners } = viewOf(cluster, found)
+  const self = { run: run.id, repository: run.repository }
+  return !isByHand(run) && owners.length > 0 && owners.every((owner) => isSameRun(owner, self))
 }
 
 /** Why hold-on-failure keeps the cluster; undefined if it doesn't. A hold tags every resource that takes tags. */

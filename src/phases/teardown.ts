@@ -8,6 +8,7 @@ import {
   withDeadline,
 } from '../context/teardown-context.ts'
 import { type Doubtful, describeDoubt, doubtWarnings } from '../decisions/state/doubt.ts'
+import { isPersistentVolume } from '../decisions/state/retention.ts'
 import { restoreMachines } from '../features/own-machines/phases/restore-machines.ts'
 import type { Blocker } from '../platform/aws/dependents.ts'
 import { isRetryable } from '../platform/aws/errors.ts'
@@ -34,6 +35,7 @@ import { resourceIds } from './leftovers/kind.ts'
 import { assertUnlocked, findObstacle, terminateUnchecked } from './leftovers/locks.ts'
 import { deleteRecord, recordDeletion } from './leftovers/record-deletion.ts'
 import { findLeftovers, hasLateMachine, type Removed, removeAll } from './leftovers/remove-all.ts'
+import { markRetained, withoutRetained } from './leftovers/retained-volumes.ts'
 import { findScope, type Scope } from './leftovers/scope.ts'
 import { untaggedVolumes } from './leftovers/untagged-volumes.ts'
 
@@ -68,8 +70,8 @@ export function warnAboutDoubtful(
 }
 
 /** Decides what a deletion includes. Changes nothing. @throws UserError if EC2 doesn't list machines */
-export const fetchScope = (context: TeardownContext): Promise<Scope> =>
-  retryOutage(context, 'EC2 to list machines', () => findScope(context))
+export const fetchScope = async (context: TeardownContext): Promise<Scope> =>
+  withoutRetained(context, await retryOutage(context, 'EC2 to list machines', () => findScope(context)))
 
 /** What would stay in doubt after a deletion. Changes nothing, and never throws. */
 export async function planDoubtful(context: TeardownContext, scope: Scope): Promise<Doubtful[]> {
@@ -88,7 +90,7 @@ export async function assertDeletable(context: TeardownContext): Promise<void> {
 
 /** What `teardown` would delete. Changes nothing. */
 export async function planTeardown(context: Permitted): Promise<Teardown> {
-  const scope = await findScope(context)
+  const scope = await fetchScope(context)
   const { search } = scope
   await assertUnlocked(context, scope)
   const removed = namesByKind(await findAll(context.aws, search, allKinds))
@@ -130,7 +132,12 @@ export async function removeCluster(
 ): Promise<Teardown> {
   const context = withDeadline(permitted)
   const { search } = scope
-  const proven = untaggedIds(scope.ours)
+  // Without its machines, the cluster can no longer say which volumes may be deleted.
+  const proven = resourceIds(
+    scope.ours.filter(
+      (one) => (!hasOurTag(one) || isPersistentVolume(one)) && !search.except?.includes(one.id),
+    ),
+  )
   await terminateUnchecked(context, unchecked)
   onStart?.()
   const [dependents, foreign, record] = await Promise.all([
@@ -140,13 +147,14 @@ export async function removeCluster(
   ])
   const remove = async () => {
     const { left, found, failures } = await deleteInRounds(context, search, dependents)
+    await markRetained(context, scope).catch((error: unknown) => failures.push(error))
     const isUndecided = scope.failures.length > 0 && scope.spared.some(({ owner }) => owner === 'unknown')
     const created = untaggedIds(left.flatMap(({ resources }) => resources))
     // Kubernetes may have created more since the record was written.
     const late = created.filter((id) => !proven.includes(id))
     if (late.length) await recordDeletion(context, scope, late)
     if (isUndecided) failures.push(undecidedError(context, scope))
-    else if (!created.length)
+    else if (!created.length && !left.some(({ resources }) => resources.some(isPersistentVolume)))
       await deleteRecord(context, record).catch((error: unknown) => failures.push(error))
     return { left, found, failures }
   }

@@ -6,12 +6,14 @@ import {
 import {
   CreateLoadBalancerCommand as CreateClassicBalancerCommand,
   type ElasticLoadBalancingClient,
+  RegisterInstancesWithLoadBalancerCommand,
 } from '@aws-sdk/client-elastic-load-balancing'
 import {
   CreateListenerCommand,
   CreateLoadBalancerCommand,
   CreateTargetGroupCommand,
   type ElasticLoadBalancingV2Client,
+  RegisterTargetsCommand,
 } from '@aws-sdk/client-elastic-load-balancing-v2'
 import { allEgress } from '../../local-cloud/src/simulated-aws/world/security-group.ts'
 import type { World } from '../../local-cloud/src/simulated-aws/world/world.ts'
@@ -67,7 +69,17 @@ async function addClassicBalancer(
       Tags: options.tags,
     }),
   )
+  const Instances = runningIds(world, cluster).map((InstanceId) => ({ InstanceId }))
+  if (Instances.length)
+    await clients.classicElb.send(
+      new RegisterInstancesWithLoadBalancerCommand({ LoadBalancerName: options.name, Instances }),
+    )
 }
+
+const runningIds = ({ instances, tags }: World, cluster: string) =>
+  [...instances.values()]
+    .filter(({ id, state }) => state === 'running' && tags.get(id)?.['rke2-action:cluster'] === cluster)
+    .map(({ id }) => id)
 
 /** The security group of a load balancer, which the nodes allow. */
 async function addGroup(
@@ -126,6 +138,8 @@ async function addBalancer(
   const [{ LoadBalancerArn }, { TargetGroupArn }] = [LoadBalancers[0], TargetGroups[0]]
   const DefaultActions = [{ Type: 'forward', TargetGroupArn }]
   await elb.send(new CreateListenerCommand({ LoadBalancerArn, Protocol: 'TCP', Port: 80, DefaultActions }))
+  const Targets = runningIds(world, cluster).map((Id) => ({ Id }))
+  if (Targets.length) await elb.send(new RegisterTargetsCommand({ TargetGroupArn, Targets }))
 }
 
 /** A volume that is detached, or is not deleted with its machine. */

@@ -121,7 +121,7 @@ test('a load balancer of a controller with another cluster name is reported once
   expect(left?.name).toBe('b1')
   expect(lines.filter((line) => line.startsWith('warning'))).toEqual([
     expect.stringMatching(
-      /not deleted.*: b1. Could send traffic to the machines of pr-42.*another cluster may need/,
+      /not deleted.*: b1, k8s-b1. Could send traffic to the machines of pr-42.*another cluster may need/,
     ),
   ])
   expect(lines.join('\n')).toContain(

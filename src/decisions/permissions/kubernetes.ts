@@ -6,6 +6,7 @@ import {
   elbv2,
   type IamCondition,
   on,
+  onlyTag,
   type Permission,
   TARGET_GROUP,
 } from './permission.ts'
@@ -38,6 +39,10 @@ export const kubernetesResources: readonly Permission[] = [
     ...on(ec2('security-group'), kubernetes, 'delete their security groups', GROUPS, whose),
   ]),
   ...on(ec2('volume'), kubernetes, 'delete volumes of PersistentVolumeClaims', ['ec2:DeleteVolume'], OWNED),
+  ...on(ec2('volume'), kubernetes, 'mark volumes that outlive their cluster', ['ec2:CreateTags'], {
+    ...onlyTag(tagKeys.protection),
+    ...OF_CLUSTER,
+  }),
   ...on('ssm:*::document/AWS-RunShellScript', kubernetes, ASK, ['ssm:SendCommand']),
   ...on(ec2('instance'), kubernetes, ASK, ['ssm:SendCommand'], OF_CLUSTER),
   ...anywhere(kubernetes, 'read the server’s answer', 'ssm:ListCommandInvocations'),

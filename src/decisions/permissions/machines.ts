@@ -132,5 +132,12 @@ export const machines: readonly Permission[] = [
     'ec2:DescribeNetworkInterfaces',
   ),
   ...anywhere(remove, 'report leftover snapshots', 'ec2:DescribeSnapshots'),
+  ...on(
+    ec2('volume'),
+    ['sweep'],
+    'mark volumes that outlive their cluster',
+    ['ec2:CreateTags'],
+    onlyTag(tagKeys.protection),
+  ),
   ...on(ec2('volume'), remove, 'delete leftover volumes', ['ec2:DeleteVolume'], OURS),
 ]

@@ -33,6 +33,8 @@ export interface Footprint {
   readonly ofSeveral: readonly string[]
   /** Ids or names of what its PersistentVolumes, its Services or the rules of its security groups name. */
   readonly listed: readonly string[]
+  /** Whether a server has said which load balancers its Services have. */
+  readonly hasAnswered?: boolean
   /** Ids of what an earlier attempt to delete it has proven. */
   readonly recorded: readonly string[]
 }
@@ -63,14 +65,26 @@ function weigh(isProven: boolean, isUsedByOthers: boolean): Owner {
   return isProven ? 'ours' : 'unknown'
 }
 
+/**
+ * Whether a group shows that the load balancer which has it serves our nodes: a controller made it for that one load balancer, and only our
+ * nodes admit it. Anybody may use a group that a person made. This counts only if no server can say what its Services have.
+ */
+const provesOwner = (group: Created, { admitted, shared, ofSeveral }: Footprint) =>
+  isOfController(group) &&
+  !isBackendGroup(group) &&
+  admitted.includes(group.id) &&
+  ![...shared, ...ofSeveral].includes(group.id)
+
 /** @param unit a volume, or a load balancer with its target groups */
 function ownerOfUnit(unit: readonly Created[], named: readonly Created[], footprint: Footprint): Owner {
-  const { own, admitted, shared, ofSeveral, listed, recorded } = footprint
+  const { own, listed, recorded } = footprint
   const users = unit.flatMap((one) => one.users ?? [])
-  const notProving = [...shared, ...ofSeveral, ...named.filter(isBackendGroup).map(({ id }) => id)]
   const isAdmitted =
+    !footprint.hasAnswered &&
     unit.every((one) => one.users) &&
-    unit.some(({ groupIds }) => groupIds?.some((id) => admitted.includes(id) && !notProving.includes(id)))
+    named.some(
+      (group) => provesOwner(group, footprint) && unit.some((one) => one.groupIds?.includes(group.id)),
+    )
   const isConnected =
     isAdmitted ||
     users.some((id) => own.includes(id)) ||

@@ -32,8 +32,7 @@ const OTHER_COMMANDS: Readonly<Record<string, string>> = {
   'exec it': 'exec has no terminal, and passes piped input on without an option',
   'load i': 'give the archive’s path after the cluster’s name, or - for stdin',
   'load input': 'give the archive’s path after the cluster’s name, or - for stdin',
-  'down yes': 'down does not ask for confirmation',
-  'down force': 'down does not ask for confirmation. For a protected cluster, add --protect=false',
+  'down force': '--confirm NAME skips the question. For a protected cluster, add --protect=false',
   'upgrade servers': 'rke2-action scale changes the size',
   'upgrade agents': 'rke2-action scale changes the size',
 }

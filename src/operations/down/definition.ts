@@ -3,7 +3,7 @@ import { jobStatusInput } from '../../decisions/settings/lifetime.ts'
 import { flag } from '../../decisions/values/values.ts'
 import { describeUnknown } from '../../entry/cli/kept-cluster.ts'
 import { defineOperation } from '../../entry/define-operation.ts'
-import { dryRunInput, inputsOf } from '../../entry/inputs-of.ts'
+import { confirmInput, dryRunInput, inputsOf } from '../../entry/inputs-of.ts'
 import { doubtfulOutput, failureOutput } from '../../entry/outputs.ts'
 
 export const teardown = defineOperation({
@@ -15,6 +15,9 @@ export const teardown = defineOperation({
     ...inputsFor('on-cluster', 'teardown'),
     timeout: inputs.timeout.describe('Timeout for the whole deletion.'),
     protect: inputs.protect.describe('Set to `false` to delete a protected cluster.'),
+    confirm: confirmInput.describe(
+      'The cluster’s name. At a terminal, the command asks for it before it erases volumes or your own machines. Workflows and scripts without a terminal don’t need it.',
+    ),
     'dry-run': dryRunInput.describe('Only show what would be deleted.'),
     'keep-existing': flag
       .prefault('false')
@@ -27,6 +30,9 @@ export const teardown = defineOperation({
     'job-status': jobStatusInput['job-status'].describe(
       'Don’t set this. GitHub fills it in, so that a cancelled job doesn’t wait for a background verification.',
     ),
+  }).refine((given) => [undefined, given['cluster-name']].includes(given.confirm), {
+    path: ['confirm'],
+    error: 'must be the name of the cluster',
   }),
   outputs: {
     residue:

@@ -1,4 +1,4 @@
-import { createInterface } from 'node:readline'
+import { canAsk, confirmByName } from '../../entry/cli/ask.ts'
 import type { CommandCall } from '../../entry/cli/commands.ts'
 import { exitCodeOf, exitCodes } from '../../entry/cli/exit-codes.ts'
 import { print } from '../../entry/cli/output.ts'
@@ -12,26 +12,15 @@ export async function recoverCommand(action: typeof recover, call: CommandCall):
   const inputs = parseInputs(action.inputs, call.values)
   const run = startRun(action, call)
   const { session, signal } = run
-  const canAsk = process.stdin.isTTY && process.stdout.isTTY && call.output !== 'json'
-  if (inputs.confirm || inputs['dry-run'] || !canAsk)
+  if (inputs.confirm || inputs['dry-run'] || !canAsk(call))
     return conclude(run, await runWithEnd(action, inputs, run))
 
   const shown = await runPrinted(action, { ...inputs, 'dry-run': true }, run)
   const confirmedSteps = session.outputs.get('steps')
   if (shown.failed || signal.aborted || confirmedSteps === '[]') return exitCodeOf(shown, session, signal)
-  const confirm = await ask(`\nTo continue, type the cluster’s name (${inputs['cluster-name']}): `, signal)
-  if (confirm === inputs['cluster-name'])
+  const confirm = inputs['cluster-name']
+  if (await confirmByName(confirm, signal))
     return conclude(run, await runWithEnd(action, { ...inputs, confirm, confirmedSteps }, run))
   print(call, '\nNot confirmed. Nothing was changed.')
   return signal.aborted ? exitCodes.cancelled : exitCodes.failed
-}
-
-/** The line that is typed; empty after Ctrl-C or Ctrl-D. */
-async function ask(question: string, signal: AbortSignal): Promise<string> {
-  process.stdout.write(question)
-  // The terminal itself edits the line, and turns Ctrl-C into the signal.
-  const lines = createInterface({ input: process.stdin, terminal: false, signal })
-  const first = await lines[Symbol.asyncIterator]().next()
-  lines.close()
-  return first.done ? '' : first.value.trim()
 }

@@ -2,7 +2,7 @@ import type { TeardownContext } from '../../context/teardown-context.ts'
 import type { ClusterNode } from '../../decisions/state/nodes.ts'
 import type { Leftover } from '../../platform/aws/leftover.ts'
 import { findMachines } from '../../platform/machines/find-machines.ts'
-import { findListed } from '../../platform/nodes/find-listed.ts'
+import { findListed, type Listed } from '../../platform/nodes/find-listed.ts'
 import { ssmRunner } from '../../platform/nodes/ssm-runner.ts'
 import { failuresOf, firstLineOf } from '../../runtime/errors.ts'
 
@@ -11,14 +11,12 @@ const ANSWER_MS = 20_000
 
 /**
  * Asks the servers which of these volumes and load balancers their cluster lists. The first answer counts. Throws only if the run is cancelled.
- * @returns their ids, or why there is no answer
+ * @returns the answer, or why there is none
  */
 export async function askCluster(
   { aws, cluster, clock, signal }: Pick<TeardownContext, 'aws' | 'cluster' | 'clock' | 'signal'>,
-  resources: readonly Leftover[],
-): Promise<{ ids: string[]; unanswered?: string }> {
-  const asked = resources.filter(({ type, dnsName }) => type === 'volume' || dnsName)
-  if (!asked.length) return { ids: [] }
+  asked: readonly Leftover[],
+): Promise<{ answer?: Listed; unanswered?: string }> {
   const [deadline, answered] = [clock.now() + ANSWER_MS, new AbortController()]
   const runner = ssmRunner({ ssm: aws.ssm, clock, signal })
   const ask = (server: ClusterNode) =>
@@ -26,11 +24,11 @@ export async function askCluster(
   try {
     const machines = await findMachines(aws, cluster)
     const servers = machines.filter(({ role, state }) => role === 'server' && state === 'running')
-    if (!servers.length) return { ids: [], unanswered: 'no server was running' }
-    return { ids: await Promise.any(servers.map(ask)) }
+    if (!servers.length) return { unanswered: 'no server was running' }
+    return { answer: await Promise.any(servers.map(ask)) }
   } catch (error) {
     signal.throwIfAborted()
-    return { ids: [], unanswered: firstLineOf(failuresOf(error)[0]) }
+    return { unanswered: firstLineOf(failuresOf(error)[0]) }
   } finally {
     answered.abort()
   }

@@ -34,7 +34,7 @@ export async function findDoubtful(
   { scope, untagged }: Clues,
 ): Promise<Doubtful[]> {
   const { aws, cluster, log } = context
-  const { spared, startedAt, unanswered } = scope
+  const { spared, retained = [], startedAt, unanswered } = scope
   const attached = untagged.filter(({ type }) => type === 'volume')
   const [stillThere, detached, snapshots] = await Promise.all([
     volumesBy(aws.ec2, 'volume-id', resourceIds(attached)).catch(() => attached),
@@ -43,6 +43,7 @@ export async function findDoubtful(
   ])
   const asked = unanswered ? ` The cluster could not be asked (${unanswered}).` : ''
   const reasons: [readonly Leftover[], string][] = [
+    ...retained.map((one): [Leftover[], string] => [[one], one.why]),
     [
       spared.filter(({ owner }) => owner === 'unknown'),
       `Tagged for a cluster named ${cluster}, but nothing proves that this one is meant.${asked} ${tagAdvice(cluster)}`,

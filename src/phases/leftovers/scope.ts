@@ -18,6 +18,8 @@ export interface Scope {
   readonly ours: readonly Leftover[]
   /** What has the name and stays. Each use of `search` may add to it. */
   readonly spared: readonly (Leftover & { readonly owner: Owner })[]
+  /** The volumes among `ours` that outlive the cluster, each with a sentence that says why. Only a deletion decides that. */
+  readonly retained?: readonly (Leftover & { readonly why: string })[]
   /** Why the cluster's own lists are missing, if they were needed. */
   readonly unanswered?: string | undefined
   /** Errors that may have hidden a resource, or a proof. */
@@ -56,10 +58,17 @@ export async function findScope(context: ScopeContext, asksFor = (_: Leftover) =
   // Without target groups it is unknown whom a load balancer serves.
   const admitted = failedSearches.some(({ kind }) => kind === targetGroups) ? [] : read.footprint.admitted
   const inAws = { ...read.footprint, admitted, recorded: record.ids }
-  const byAws = decideOwners(resources, inAws)
-  const open = resources.filter((one) => byAws.get(one.id) !== 'ours' && asksFor(one))
-  const { ids, unanswered } = await askCluster(context, open)
-  const footprint = { ...inAws, listed: [...inAws.listed, ...ids] }
+  // What only a security group connects to the cluster is worth a question too.
+  const byAws = decideOwners(resources, { ...inAws, hasAnswered: true })
+  const open = resources.filter(
+    (one) => (one.type === 'volume' || one.dnsName) && byAws.get(one.id) !== 'ours' && asksFor(one),
+  )
+  const { answer, unanswered } = open.length ? await askCluster(context, open) : {}
+  const footprint = {
+    ...inAws,
+    listed: [...inAws.listed, ...(answer?.listed ?? [])],
+    hasAnswered: Boolean(answer),
+  }
   const owners = decideOwners(resources, footprint)
   const judged = resources.map((one) => ({ ...one, owner: owners.get(one.id) ?? 'unknown' }))
   const spared: Scope['spared'][number][] = judged.filter(({ owner }) => owner !== 'ours')

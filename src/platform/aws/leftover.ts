@@ -1,5 +1,6 @@
 import type { Filter, Tag } from '@aws-sdk/client-ec2'
 import type { Created } from '../../decisions/state/provenance.ts'
+import { isRetained } from '../../decisions/state/retention.ts'
 import { KUBERNETES_TAG, kubernetesTags, type Tags, tagKeys } from '../../decisions/state/tags.ts'
 import { ofCluster, tagsOf } from './tag-list.ts'
 
@@ -24,6 +25,8 @@ export interface Search {
   readonly fromKubernetes?: boolean
   /** Chooses among those, since another cluster may have the same name. Default: all. */
   readonly isOurs?: (one: Leftover) => boolean
+  /** Ids to leave out, whatever their tags. */
+  readonly except?: readonly string[]
 }
 
 /** A resource of EC2, which users know by its id. */
@@ -57,10 +60,13 @@ export const hasOurTag = ({ tags }: Leftover): boolean => Boolean(tags[tagKeys.c
 
 /** Whether the search finds this resource. */
 export const belongsTo = (one: Leftover, search: Search): boolean =>
-  matchesSearch(one.tags, search) && (hasOurTag(one) || (search.isOurs?.(one) ?? true))
+  !search.except?.includes(one.id) &&
+  matchesSearch(one.tags, search) &&
+  (hasOurTag(one) || (search.isOurs?.(one) ?? true))
 
 /** Whether a resource with these tags matches. Tags with the prefix aws: mean that it belongs to CloudFormation or EKS. */
 export function matchesSearch(tags: Tags, { cluster, fromKubernetes }: Search): boolean {
+  if (isRetained(tags)) return false
   const owner = tags[tagKeys.cluster]
   if (!cluster) return Boolean(owner)
   if (owner) return owner === cluster

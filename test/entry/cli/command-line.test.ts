@@ -63,7 +63,7 @@ test.each([
   ['up', ['a', '--dry-run'], '--dry-run: no such option: rke2-action plan shows what up would do'],
   ['upgrade', ['a', 'v1.36'], 'v1.36: did you mean --rke2-version v1.36?'],
   ['upgrade', ['--to', 'v1.36'], '--to: no such option: did you mean --rke2-version?'],
-  ['down', ['a', '--yes'], '--yes: no such option: down does not ask for confirmation'],
+  ['down', ['a', '--yes'], '--yes: no such option: did you mean --confirm?'],
   ['up', ['-x'], '-x: no such option'],
   ['up', ['--servers'], '--servers: requires a value'],
   ['up', ['--servers', '--agents', '2'], '--servers: requires a value'],

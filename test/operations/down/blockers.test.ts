@@ -78,7 +78,12 @@ const BLOCKERS: [string, string, (played: Played) => Promise<string>][] = [
     ONE,
     async (played) => {
       const id = 'vol-0aaaaaaaaaaaaaaa1'
-      addVolume(played.world, id, played.world.tags.get(nodesGroup(played)), await launch(played))
+      addVolume(
+        played.world,
+        id,
+        { 'rke2-action:cluster': 'shop', 'rke2-action:expires-at': '2027-01-01T00:00:00Z' },
+        await launch(played),
+      )
       return `aws ec2 detach-volume --volume-id ${id}`
     },
   ],

@@ -6,7 +6,7 @@ import { ONE, running, start } from '../running.ts'
 
 type Played = Awaited<ReturnType<typeof start>>
 
-const BALANCED = '--servers 1 --agents 1 --ttl 3d'
+const BALANCED = '--servers 1 --agents 1 --ttl 23h'
 const PROMISE = /sweep deletes (it|them)/
 const NO_SWEEP = 'A sweep can’t delete it'
 
@@ -44,7 +44,7 @@ test.each(['up', 'uses cluster'])(
     expect(text).toMatch(
       /then run (rke2-action down shop .*Z|teardown)\..*aws elbv2 modify-load-balancer-attr/s,
     )
-    expect((await ok('list')).text).toMatch(/shop .* in 2 d/)
+    expect((await ok('list')).text).toMatch(/shop .* in 2[23] h/)
     expect((await ok('sweep')).text).toContain(`shop stays: expires-at ${timerOf(played)}`)
     await wait('3d')
     expect(names()).toEqual([])
@@ -85,7 +85,7 @@ test('a protection that the role could not read beforehand gets its command, and
 })
 
 test('a locked machine still ends with its timer, and a stopped one does not', async () => {
-  const played = await running(`${ONE} --ttl 3d`)
+  const played = await running(`${ONE} --ttl 23h`)
   const timer = timerOf(played)
   await change(played, /^(lock instance shop-server-1|stop instance shop-agent-1)/)
   const text = await played.refused('down shop', 'machine-protected')
@@ -117,7 +117,7 @@ test('a cleanup job that keeps another run’s cluster promises a sweep only if 
 })
 
 test('down says what a busy cluster costs', async () => {
-  const played = await running(`${ONE} --ttl 3d`)
+  const played = await running(`${ONE} --ttl 23h`)
   const since = new Date(played.time.now()).toISOString()
   const lease = { run: '7-1', repository: 'acme/shop', since, state: 'working', seconds: 300, process: '' }
   const Value = JSON.stringify(lease)
@@ -144,7 +144,7 @@ test.each([
   const played = await start()
   const { world, fail, run } = played
   fail(service, operation, 'ExpiredToken', () => world.parameters.has('/rke2-action/shop/kubeconfig'))
-  const { text } = await run(`uses cluster shop ${ONE} --ttl 3d --teardown always`)
+  const { text } = await run(`uses cluster shop ${ONE} --ttl 23h --teardown always`)
   expect(text).toContain(`Its running machines shut down at ${timerOf(played)}`)
 })
 

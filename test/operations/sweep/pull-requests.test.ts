@@ -23,7 +23,11 @@ const LEASE = { run: '1', repository: 'a/b', since: FOREVER, state: 'working', s
 async function withPullRequest(options: string, PullRequestHours = '24') {
   const played = await withStack({}, { PullRequestHours })
   played.actAs(PULL_REQUEST)
-  return { ...played, up: await played.ok(`up pr-1 ${ALONE} ${options}`) }
+  const up = await played.run(`up pr-1 ${ALONE} ${options}`)
+  // Its role can't lock machines, but the cluster stays, and is tagged as protected.
+  if (options.includes('--protect')) expect(up).toFailWith('protection-refused')
+  else expect(up.exitCode).toBe(0)
+  return { ...played, up }
 }
 
 /** The clusters that a sweep of the main role deletes 25 hours from now. */
@@ -88,7 +92,7 @@ test('a sweep terminates an old machine that is tagged pr-*, and spares the youn
   await call('ec2', 'RunInstances', { ...launch, DisableApiTermination: true, TagSpecifications })
   await wait('25h')
   actAs(PULL_REQUEST)
-  await ok(`up pr-young ${ALONE} --protect`)
+  await ok(`up pr-young ${ALONE} --ttl 30d`)
   actAs(MAIN)
   await ok('sweep')
   expect(machines().map(({ cluster }) => cluster)).toEqual(['pr-young'])
@@ -194,7 +198,7 @@ test('a cluster that is too old stays while a run has a valid lease on it', asyn
 test('a sweep deletes a pull request’s old load balancer in spite of its deletion protection', async () => {
   const played = await withStack()
   played.actAs(PULL_REQUEST)
-  await played.ok('up pr-1 --servers 1 --agents 0 --protect --checks api')
+  await played.ok('up pr-1 --servers 1 --agents 0 --ttl 30d --checks api')
   const [LoadBalancerArn] = played.world.loadBalancers.keys()
   const Attributes = [{ Key: 'deletion_protection.enabled', Value: 'true' }]
   await played.call('elbv2', 'ModifyLoadBalancerAttributes', { LoadBalancerArn, Attributes })

@@ -16,6 +16,8 @@ export interface Datastore {
   firstVersion?: string
   /** The ids of its PersistentVolumes' EBS volumes, and the DNS names of its Services' load balancers. */
   inAws?: string[]
+  /** The ids of those volumes whose reclaim policy is Retain. */
+  retained?: string[]
   /** A test may add these, in the form of read-placement.py. */
   workloads?: { pods?: object[]; volumes?: object[]; budgets?: object[]; replicas?: Record<string, number> }
 }

@@ -39,8 +39,12 @@ export const placementScripts: Scripts = {
   'read-placement': withApi((datastore, on) =>
     packedFile(JSON.stringify({ ...datastore.workloads, nodes: nodesOf(datastore, on) })),
   ),
-  'find-listed': withApi(({ inAws = [] }, { settings }) => ({
+  'find-listed': withApi(({ inAws = [], retained = [], workloads }, { settings }) => ({
     listed: wordsOf(settings['NAMES']).flatMap((name, at) => (inAws.includes(name) ? [at] : [])),
+    retained: wordsOf(settings['NAMES']).flatMap((name, at) => (retained.includes(name) ? [at] : [])),
+    erased:
+      inAws.filter((id) => id.startsWith('vol-') && !retained.includes(id)).length +
+      (workloads?.volumes?.length ?? 0),
   })),
   'inspect-volumes': ({ machine, settings: { PATHS = '[]' } }) => ({
     missing: JSON.parse(PATHS).flatMap((path, at) => (machine.disk.volumes?.includes(path) ? [] : [at])),

@@ -37,12 +37,22 @@ test('names the volumes and load balancers that the cluster lists, and no others
   }
   const others = Array.from({ length: 250 }, (_, at) => ({ id: `vol-${at + 3}` }))
   const balancers = ['web', 'Shop', 'theirs'].map((id) => ({ id, dnsName: `${id}-1.elb.amazonaws.com` }))
-  expect(await listedBy(lists, [{ id: 'vol-1' }, ...others, { id: 'vol-2' }, ...balancers])).toEqual([
-    'vol-1',
-    'vol-2',
-    'web',
-    'Shop',
-  ])
+  const { listed } = await listedBy(lists, [{ id: 'vol-1' }, ...others, { id: 'vol-2' }, ...balancers])
+  expect(listed).toEqual(['vol-1', 'vol-2', 'web', 'Shop'])
+})
+
+test('tells the EBS volumes that are retained from those that a deletion erases', async () => {
+  const volume = (persistentVolumeReclaimPolicy: string, source: object) => ({
+    spec: { persistentVolumeReclaimPolicy, ...source },
+  })
+  const persistentvolumes = [
+    volume('Delete', { csi: { volumeHandle: 'vol-1' } }),
+    volume('Retain', { csi: { volumeHandle: 'vol-2' } }),
+    volume('Retain', { hostPath: { path: '/data' } }),
+  ]
+  const lists = { persistentvolumes, services: [], ingresses: [] }
+  expect((await listedBy(lists, [{ id: 'vol-1' }, { id: 'vol-2' }])).retained).toEqual(['vol-2'])
+  expect((await listedBy(lists, [])).erased).toBe(2)
 })
 
 test('an API that fails is no answer', async () => {
