@@ -56,9 +56,9 @@ function ownAuthorities(): tls.SecureContext | undefined {
 
 function createContext(file: string): tls.SecureContext {
   try {
-    const own = readFileSync(file, 'latin1')
-    if (!/-----BEGIN (TRUSTED |X509 )?CERTIFICATE-----/.test(own))
-      throw new Error('it contains no certificate in PEM format')
+    // OpenSSL gets the bytes as they are, and skips a byte-order mark and comments in any encoding.
+    const own = readFileSync(file)
+    if (!own.includes('CERTIFICATE-----')) throw new Error('it contains no certificate in PEM format')
     return tls.createSecureContext({ ca: [...defaultAuthorities(), own] })
   } catch (cause) {
     throw new UserError(`AWS_CA_BUNDLE: can’t use ${file}: ${messageOf(cause)}`, {
@@ -70,14 +70,14 @@ function createContext(file: string): tls.SecureContext {
 }
 
 /** What Node.js trusts by itself: the option `ca` replaces all of it. */
-function defaultAuthorities(): readonly string[] {
+function defaultAuthorities(): readonly (string | Buffer)[] {
   // Node.js can list them since 22.15.
   const { getCACertificates } = tls as { getCACertificates?: () => string[] }
   return getCACertificates?.() ?? [...tls.rootCertificates, ...extraAuthorities()]
 }
 
 /** Node.js ignores a file that it can't read. */
-function extraAuthorities(): string[] {
+function extraAuthorities(): Buffer[] {
   const file = process.env['NODE_EXTRA_CA_CERTS']
-  return attempt(() => (file ? [readFileSync(file, 'latin1')] : [])) ?? []
+  return attempt(() => (file ? [readFileSync(file)] : [])) ?? []
 }

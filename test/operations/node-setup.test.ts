@@ -86,7 +86,7 @@ test.each(['plan', 'up', 'uses provision-nodes', 'scale'])(
     const groups = `--node-groups '[{name: a, count: 1, node-setup: ${config}}]'`
     const { calls, exitCode, text } = await run(`${command} shop --node-setup ${packed} ${groups}`)
     expect([calls, exitCode > 0]).toEqual([[], true])
-    expect(text).toContain('is compressed with gzip')
+    expect(text).toContain('setup.gz is not UTF-8 text')
     expect(text).toContain('a: node-setup: this is cloud-config')
   },
 )

@@ -23,7 +23,7 @@ test('anything else is the path of a file', () => {
 test.each([
   ['a missing file', () => 'rke2.yaml', /^there is no file rke2.yaml\. The path is relative to/],
   ['a directory', () => directory, /is a directory, not a file$/],
-  ['another encoding', () => write('old.yaml', Buffer.from('a: é', 'latin1')), /old.yaml is in Windows-1252/],
+  ['another encoding', () => write('old.yaml', Buffer.from('a: é', 'latin1')), /old.yaml is not UTF-8 text/],
   [
     'a disk image',
     () => write('disk.img', Buffer.alloc(1024 * 1024 + 1, 'a')),

@@ -1,5 +1,8 @@
 import { secondsOf } from './go-duration.ts'
 
+// Follows ParseStandard of robfig/cron v3, which RKE2 uses. croner and cron-parser don't know @every, accept schedules that RKE2 ignores,
+// and combine the day of the month with the weekday differently.
+
 const MONTHS = ['jan', 'feb', 'mar', 'apr', 'may', 'jun', 'jul', 'aug', 'sep', 'oct', 'nov', 'dec']
 const WEEKDAYS = ['sun', 'mon', 'tue', 'wed', 'thu', 'fri', 'sat']
 
@@ -50,13 +53,15 @@ type Schedule =
   | { readonly everySeconds: number }
   | { readonly times: readonly number[]; readonly runsOn: (date: Date) => boolean }
 
+const UNRESTRICTED = /(^|,)[*?](\/1)?(,|$)/
+
 function readSchedule(schedule: string): Schedule | undefined {
   const text = schedule
     .trim()
     .toLowerCase()
     .replace(/^(cron_)?tz=\S+\s+/, '')
-  const every = /^@every ((?:\d+[hms])+)$/.exec(text)?.[1]
-  if (every) return { everySeconds: secondsOf(every) }
+  const every = secondsOf(/^@every (.*)/.exec(text)?.[1] ?? '')
+  if (every >= 0) return { everySeconds: Math.max(1, Math.floor(every)) }
   const fields = (SHORTHANDS[text] ?? text).split(/\s+/)
   const [minute = '', hour = '', day = '', month = '', weekday = ''] = fields
   const [minutes, hours, days, months, weekdays] = [
@@ -68,7 +73,7 @@ function readSchedule(schedule: string): Schedule | undefined {
   ]
   if (fields.length !== 5 || !minutes || !hours || !days || !months || !weekdays) return undefined
   // If both the day of the month and the weekday are restricted, a match of either is enough.
-  const either = !/^[*?]/.test(day) && !/^[*?]/.test(weekday)
+  const either = !UNRESTRICTED.test(day) && !UNRESTRICTED.test(weekday)
   return {
     times: hours.flatMap((one) => minutes.map((other) => one * 3600 + other * 60)),
     runsOn: (date) => {
@@ -89,7 +94,7 @@ function valuesOf(
   names: readonly string[] = [],
 ): number[] | undefined {
   const numberOf = (text: string) => (names.includes(text) ? names.indexOf(text) + least : Number(text))
-  const values = field.split(',').map((part) => {
+  const values = (field.match(/[^,]+/g) ?? []).map((part) => {
     const [, range = '', step] = /^([^/]+)(?:\/(\d+))?$/.exec(part) ?? []
     const [from = Number.NaN, to] = /^[*?]$/.test(range) ? [least, most] : range.split('-').map(numberOf)
     const last = to ?? (step ? most : from)

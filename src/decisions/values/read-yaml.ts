@@ -162,10 +162,18 @@ function sourceOf(node: Scalar, walk: Walk): string {
   return source
 }
 
+function decodeBinary(node: Scalar, base64: string, walk: Walk): string {
+  try {
+    return new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(Buffer.from(base64, 'base64'))
+  } catch {
+    throw refusal(node, walk, 'this !!binary value is not UTF-8 text. To keep it as base64, remove the tag')
+  }
+}
+
 function scalarValue(node: Scalar, path: YamlPath, walk: Walk): unknown {
   const source = sourceOf(node, walk)
   const tag = node.tag?.replace(STANDARD_TAG, '')
-  if (tag === 'binary') return Buffer.from(source, 'base64').toString()
+  if (tag === 'binary') return decodeBinary(node, source, walk)
   if (tag ? !['int', 'float', 'bool', 'null'].includes(tag) : node.type !== 'PLAIN') return source
   const inGo = goScalar(source)
   const value = inGo === null ? null : walk.readScalar(source, path, walk.document)

@@ -47,6 +47,7 @@ const urls: Record<string, string> = {}
 beforeAll(async () => {
   const issuer = issueCertificate(['company.test'])
   writeFileSync(file('company.pem'), issuer.cert)
+  writeFileSync(file('notepad.pem'), `\ufeff${issuer.cert}`)
   urls['valid'] = await serve(issueCertificate(['localhost', 'service.test'], { issuer }))
   urls['expired'] = await serve(issueCertificate(['localhost'], { issuer, isExpired: true }))
   urls['other'] = await serve(issueCertificate(['other.test'], { issuer }))
@@ -119,6 +120,11 @@ const CONNECTIONS: [string, (url: string) => Promise<unknown>, string][] = [
 test.each(CONNECTIONS)('%s trust the authority in AWS_CA_BUNDLE', async (_, open, answer) => {
   trust('company.pem')
   expect(await open(urls['valid'] ?? '')).toBe(answer)
+})
+
+test('AWS_CA_BUNDLE may begin with a byte-order mark', async () => {
+  trust('notepad.pem')
+  expect(await callAws(urls['valid'] ?? '')).toBe('111122223333')
 })
 
 test.each(CONNECTIONS)('%s trust it through a proxy, too', async (_, open, answer) => {
