@@ -101,16 +101,22 @@ export async function bundle({ entry, file }) {
       atStart ??= reachedFrom(resolvePath(entry), getModuleInfo)
       inRuns ??= reachedFrom(resolvePath('src/entry/all-operations.ts'), getModuleInfo, { later: true })
       inS3 ??= reachedFrom(resolvePath('src/platform/aws/s3-sdk.ts'), getModuleInfo)
-      return atStart.has(id) ? 'actions' : inRuns.has(id) ? 'runs' : inS3.has(id) ? 's3' : 'cli'
+      if (atStart.has(id) && isNeededAtStart(id)) return 'actions'
+      return inRuns.has(id) ? 'runs' : inS3.has(id) ? 's3' : 'cli'
     },
   })
   await built.close()
+  if (output.find(({ name }) => name === 'actions').imports.some((name) => !isBuiltin(name)))
+    throw new Error('an action loads a later chunk before its first line: see isNeededAtStart in bundle.mjs')
   return output.flatMap(({ modules = {} }) =>
     Object.keys(modules)
       .filter((id) => modules[id].renderedLength > 0)
       .map((id) => relative(process.cwd(), id.replace(/^\0|\?.*$/g, ''))),
   )
 }
+
+/** The start only classifies errors, but imports that from an index file which reaches most of the SDK's core. */
+const isNeededAtStart = (id) => !id.includes('/@smithy/') || id.includes('/service-error-classification/')
 
 /** The modules that are loaded with a module; with `later`, also its dynamic imports, except the command line's commands and S3's client. */
 function reachedFrom(entry, getModuleInfo, { later = false, reached = new Set() } = {}) {

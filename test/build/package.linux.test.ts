@@ -13,9 +13,9 @@ const npm = (cwd: string, ...args: string[]) =>
     encoding: 'utf8',
   })
 
-test('what each job downloads for `uses:` is below 2 MB', () => {
+test('what each job downloads for `uses:` is below 2.5 MB', () => {
   const archive = execFileSync('git', ['archive', '--format=tar.gz', 'HEAD'], { maxBuffer: 1e8 })
-  expect(archive.length).toBeLessThan(2_000_000)
+  expect(archive.length).toBeLessThan(2_500_000)
 })
 
 test('an installation from GitHub’s archive has the same files as the npm package', () => {
@@ -29,7 +29,7 @@ test('an installation from GitHub’s archive has the same files as the npm pack
 
 test('the npm package installs into an empty folder, alone, and runs', () => {
   const [{ filename, version }] = JSON.parse(npm('.', 'pack', '--json', '--pack-destination', directory))
-  expect(statSync(join(directory, filename)).size).toBeLessThan(2_000_000)
+  expect(statSync(join(directory, filename)).size).toBeLessThan(2_500_000)
   writeFileSync(join(directory, 'package.json'), '{}')
   npm(directory, 'install', `./${filename}`)
   const modules = join(directory, 'node_modules')

@@ -1,5 +1,7 @@
+import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterEach, expect, test } from '@jest/globals'
+import { afterAll, afterEach, expect, test } from '@jest/globals'
 import { dist } from '../e2e/cloud.ts'
 import { startFakeJob } from '../e2e/fake-job.ts'
 import { startFakeCloud } from '../simulator/fake-cloud.ts'
@@ -11,7 +13,19 @@ import { SIX } from '../simulator/process/run-job.ts'
 let close = async () => {}
 afterEach(() => close())
 
-test('the six actions create and verify a cluster, and teardown leaves nothing', async () => {
+const bundles = mkdtempSync(join(tmpdir(), 'rke2-action-dist-'))
+afterAll(() => rmSync(bundles, { recursive: true }))
+
+const findS3Chunks = () =>
+  readdirSync(dist).filter(
+    (file) => file.endsWith('.js') && readFileSync(join(dist, file)).includes('AmazonS3'),
+  )
+
+test('the six actions create and verify a cluster without loading S3’s client, and teardown leaves nothing', async () => {
+  const s3Chunks = findS3Chunks()
+  expect(s3Chunks).toHaveLength(1)
+  cpSync(dist, bundles, { recursive: true })
+  rmSync(join(bundles, s3Chunks[0]))
   const cloud = await startFakeCloud()
   // These processes have no network namespace, so an unreachable proxy keeps their requests on this machine.
   const offline = {
@@ -19,7 +33,7 @@ test('the six actions create and verify a cluster, and teardown leaves nothing',
     HTTPS_PROXY: 'http://127.0.0.1:9',
     NO_PROXY: '127.0.0.1',
   }
-  const job = startFakeJob(cloud, { ...offline, GITHUB_RUN_ID: '1', GITHUB_REPOSITORY: 'acme/shop' })
+  const job = startFakeJob(cloud, { ...offline, GITHUB_RUN_ID: '1', GITHUB_REPOSITORY: 'acme/shop' }, bundles)
   job.env['HOME'] = job.directory
   close = () => job.end().finally(cloud.stop)
   const uses = async (action: string, inputs = {}) => {
@@ -37,6 +51,8 @@ test('the six actions create and verify a cluster, and teardown leaves nothing',
   expect(machinesOf(cloud).map(({ isReady }) => isReady)).toEqual([true, true, true, true])
   expect(await job.run(process.execPath, join(dist, 'cli/index.js'), 'list')).toContain('shop')
 
+  // A teardown looks for the cluster's bucket.
+  cpSync(join(dist, s3Chunks[0]), join(bundles, s3Chunks[0]))
   await uses('teardown')
   expect((await job.post('success')).filter(({ exitCode }) => exitCode)).toEqual([])
   expect([await cloud.listResources(), cloud.errors]).toEqual([[], []])
