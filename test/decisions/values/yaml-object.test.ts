@@ -37,6 +37,7 @@ test.each([
     expect.stringMatching(/^line 1: (?!.*secret).*quotes/),
   ],
   ['a merge of a word', '<<: word', expect.stringMatching(/<< needs a mapping/)],
+  ['bytes that are not text', 'a: !!binary Wm/r', expect.stringMatching(/^line 1: .*not UTF-8/)],
 ])('%s is rejected with a hint', (_, text, fault) => {
   expect(yamlObject(text)).toMatchObject({ fault })
 })
