@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { startRealCloud } from './bench-cloud.ts'
-import type { Inputs } from './measure-action.ts'
+import { type Inputs, lastLines } from './measure-action.ts'
 import { BACKUPS, createSite, ONE_SERVER, type Site } from './restore-site.ts'
 
 // Values of 1 MB, outside the keys that Kubernetes reads. They compress well, because a session carries less than 1 MB/s.
@@ -40,7 +40,8 @@ export async function measureTransfers(dist: string, small: number, large: numbe
 }
 
 /** The action's peak RSS in MiB, for each way that a backup takes. A file reaches the server through a session. */
-async function moveBackup({ run, bucket }: Site, directory: string) {
+async function moveBackup(site: Site, directory: string) {
+  const { run, bucket } = site
   const restore = async (inputs: Inputs) => {
     const { rss } = await run('cluster', 'copy', { ...ONE_SERVER, ...inputs })
     await run('teardown', 'copy')
@@ -53,7 +54,23 @@ async function moveBackup({ run, bucket }: Site, directory: string) {
   const peaks: Record<string, number> = {
     backup,
     'restore from S3': await restore({ 'restore-from': BACKUPS }),
+    'restore from S3 through a session': await restoreThroughSession(site),
     'restore from a file': await restore({ 'restore-from': file }),
   }
   return { peaks, megabytes: Math.round(statSync(file).size / 1e6) }
+}
+
+/** S3 refuses the server's download, which is the first one after the action's own check. */
+async function restoreThroughSession({ cloud, run, start }: Site): Promise<number> {
+  const { child, ended } = start('cluster', 'copy', { ...ONE_SERVER, 'restore-from': BACKUPS })
+  const body = JSON.stringify({ name: 'refuse:GetObject/AccessDenied', message: 'Access Denied' })
+  child.stdout.on('data', (chunk) => {
+    if (chunk.includes('the snapshot is intact'))
+      void fetch(`${cloud.endpoint}/_local-cloud/faults`, { method: 'POST', body })
+  })
+  const result = await ended
+  if (result.code !== 0 || !result.lines.some((line) => line.includes('sent through Session Manager')))
+    throw new Error(lastLines(result))
+  await run('teardown', 'copy')
+  return result.rss
 }
