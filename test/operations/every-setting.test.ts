@@ -26,7 +26,6 @@ const isStored = (name: string, value: string) => (played: Played) =>
 
 const APPLIED: Changes = {
   servers: ['3', ({ names }) => names().includes('shop-server-3')],
-  agents: ['2', ({ names }) => names().includes('shop-agent-2')],
   'node-groups': [
     '[{name: agents, count: 1}, {name: db, count: 1}]',
     ({ machines }) => machines().some(({ group }) => group === 'db'),
@@ -50,6 +49,9 @@ const APPLIED: Changes = {
   ],
   'artifact-url': ['https://mirror.example/rke2', ({ machines }) => has(machines(), 'mirror.example/rke2')],
 }
+
+/** It doesn't go with `node-groups`. */
+const APPLIED_TOO: Changes = { agents: ['2', ({ names }) => names().includes('shop-agent-2')] }
 
 const REPORTED: Changes = {
   'server-instance-type': ['m7i.large', LISTED],
@@ -127,7 +129,7 @@ const REFUSED: Changes = {
 /** They describe the run, and not the cluster. */
 const OF_THE_RUN = [
   ...['cluster-name', 'aws-region', 'config', 'teardown', 'hold-on-failure', 'logs-of', 'on-busy', 'timeout'],
-  ...['api-access', 'join'],
+  ...['api-access', 'join', 'cluster-owner'],
 ]
 
 const optionsOf = (changes: Changes) =>
@@ -148,11 +150,11 @@ async function ignoredBy(played: Played, changes: Changes): Promise<string[]> {
 
 test('every setting is in a table', () => {
   // images.test.ts loads images into a running cluster.
-  const tables = { ...APPLIED, ...REPORTED, ...REPORTED_TOO, ...ON_OWN_MACHINES, ...REFUSED }
+  const tables = { ...APPLIED, ...APPLIED_TOO, ...REPORTED, ...REPORTED_TOO, ...ON_OWN_MACHINES, ...REFUSED }
   expect(new Set([...Object.keys(tables), ...OF_THE_RUN, 'images'])).toEqual(new Set(Object.keys(entries)))
 })
 
-test.each(Object.entries({ APPLIED, REPORTED, REPORTED_TOO }))(
+test.each(Object.entries({ APPLIED, APPLIED_TOO, REPORTED, REPORTED_TOO }))(
   'a running cluster gets each setting, or the run says why not: %s',
   async (_, changes) => {
     expect(await ignoredBy(await running('--servers 1 --agents 1'), changes)).toEqual([])

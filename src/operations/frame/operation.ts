@@ -21,6 +21,7 @@ import { settingOf, step } from '../../runtime/next-step.ts'
 import type { MeasuredChange } from '../../verify/measure-change.ts'
 import type { Finding } from '../../verify/report/report.ts'
 import type { Verification } from '../../verify/verify-run.ts'
+import { assertNothingOmitted } from './assert-nothing-omitted.ts'
 import type { Note } from './with-cluster-lease.ts'
 
 /** What an operation would do. */
@@ -41,6 +42,8 @@ export interface Planner<Options, Planned extends Plan> extends Tolerance {
   readonly restarts?: boolean
   /** Whether it works on a cluster whose stored settings were deleted. */
   readonly mayLackSettings?: boolean
+  /** Whether it removes a group of agents that `node-groups` leaves out, after a confirmation. */
+  readonly confirmsRemovals?: boolean
   /** Adds settings that come from elsewhere than the user. */
   prepare?(context: Context, requested: Requested): Promise<Requested>
   /** @throws UserError with whatever would refuse the run */
@@ -110,6 +113,7 @@ export async function planOperation<Options, Planned extends Plan>(
   const context = await resolveSettings(opened, requested, planner.restarts)
   if (context.changes?.areLost && !planner.mayLackSettings) throw lostSettings(context.spec.clusterName)
   await checkUnfinished(planner, context, requested)
+  await assertNothingOmitted(context, planner.confirmsRemovals)
   const log = planner.name ? context.log.scoped(planner.name) : context.log
   const plan = await planner.plan({ ...context, log }, options, requested)
   reportChanges(context)

@@ -35,6 +35,7 @@ type ScaleInputs = Parsed<
 export const scalePlanner: Planner<unknown, Plan & CheckedPlan> = {
   name: 'scale',
   finishes: ['removal'],
+  confirmsRemovals: true,
   tolerates: ['drill', 'settings'],
   async plan(context) {
     const { clusterName } = context.spec
