@@ -247,7 +247,7 @@ inputs:
     description: Helm values or a HelmChartConfig for rke2-cilium, as YAML or a file path.
     required: false
   backup-to:
-    description: "Where to store backups: s3://BUCKET/FOLDER. Each cluster gets a subfolder. Default: a server’s disk."
+    description: "Where to store backups: s3://BUCKET/FOLDER. Each cluster gets a subfolder. The cluster remembers it."
     required: false
   backup-every:
     description: Backup interval, such as 6h, or 1d for midnight UTC. 0s ends scheduled backups. Requires `backup-to`.
@@ -256,7 +256,7 @@ inputs:
     description: "Number of backups to keep in S3. Older ones are deleted once a new backup is verified. Default: 14."
     required: false
   restore-from:
-    description: "Create the cluster from an etcd snapshot: a file, s3://BUCKET/KEY, or an S3 folder, whose newest snapshot is used."
+    description: "Create the cluster from an etcd snapshot: a file, s3://BUCKET/KEY, or an S3 folder with one cluster’s snapshots, of which the newest is used."
     required: false
   restore-token-file:
     description: File with the original cluster’s token (/var/lib/rancher/rke2/server/token). rke2-action’s own backups need it only if their key is missing from Parameter Store.

@@ -24,7 +24,7 @@ inputs:
     required: false
     default: 20m
   backup-to:
-    description: "Where to store backups: s3://BUCKET/FOLDER. Each cluster gets a subfolder. Default: a server’s disk."
+    description: "Where to store backups: s3://BUCKET/FOLDER. Each cluster gets a subfolder. The cluster remembers it."
     required: false
   backup-every:
     description: Backup interval, such as 6h, or 1d for midnight UTC. 0s ends scheduled backups. Requires `backup-to`.
@@ -32,9 +32,13 @@ inputs:
   backup-keep:
     description: "Number of backups to keep in S3. Older ones are deleted once a new backup is verified. Default: 14."
     required: false
+  on-server:
+    description: "For a cluster without `backup-to`: store the backup on a server’s disk, where it is lost with that machine."
+    required: false
+    default: "false"
 outputs:
   backup:
-    description: URL of the snapshot, for `restore-from`. Without `backup-to`, its path on the server.
+    description: URL of the snapshot, for `restore-from`. With `on-server`, its path on the server.
   objects:
     description: Number of Kubernetes objects in the snapshot.
 runs:

@@ -1,6 +1,7 @@
 import { OWN_PATH } from '../state/names.ts'
 import type { Permission } from './permission.ts'
 import {
+  all,
   anywhere,
   deploy,
   ec2,
@@ -26,7 +27,11 @@ export const nodes: readonly Permission[] = [
   ...on(PARAMETER, deploy, 'read secrets and settings', ['ssm:GetParameter']),
   ...on(SETTINGS, ['verify'], 'read the cluster’s settings', ['ssm:GetParameter']),
   ...on('ssm:*::parameter/aws/service/*', deploy, 'look up public images', ['ssm:GetParameter']),
-  ...anywhere(keepAndRemove, 'list the cluster’s parameters, without their values', 'ssm:DescribeParameters'),
+  ...anywhere(
+    all,
+    'list the cluster’s parameters and the key of backups, without their values',
+    'ssm:DescribeParameters',
+  ),
   ...on(PARAMETER, remove, 'delete secrets, settings and leases', ['ssm:DeleteParameters']),
 ]
 

@@ -11,7 +11,7 @@ export const backupSettings = {
   'backup-to': {
     schema: checked(s3UrlFault).optional(),
     description:
-      'Where to store backups: s3://BUCKET/FOLDER. Each cluster gets a subfolder. Default: a server’s disk.',
+      'Where to store backups: s3://BUCKET/FOLDER. Each cluster gets a subfolder. The cluster remembers it.',
     onChange: 'applied',
     actions: ['backup'],
     valueName: 'S3-URL',
@@ -37,7 +37,7 @@ export const backupSettings = {
   'restore-from': {
     schema: checked((text) => (text.includes('://') ? s3UrlFault(text) : undefined)).optional(),
     description:
-      'Create the cluster from an etcd snapshot: a file, s3://BUCKET/KEY, or an S3 folder, whose newest snapshot is used.',
+      'Create the cluster from an etcd snapshot: a file, s3://BUCKET/KEY, or an S3 folder with one cluster’s snapshots, of which the newest is used.',
     onChange: NEW_CLUSTER,
     actions: [],
     valueName: 'FILE|S3-URL',

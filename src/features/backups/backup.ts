@@ -2,6 +2,7 @@ import type { Context } from '../../context/context.ts'
 import { storeSettings } from '../../context/resolve-settings.ts'
 import type { Operation, Plan } from '../../operations/frame/operation.ts'
 import type { ActionIo } from '../../runtime/define-action.ts'
+import { UserError } from '../../runtime/errors.ts'
 import { OUTCOME } from '../../runtime/events.ts'
 import type { Parsed } from '../../runtime/inputs.ts'
 import { plain } from '../../runtime/markdown-table.ts'
@@ -10,17 +11,39 @@ import { assertBucketExists, reportSchedule, warnAboutLostKey } from './phases/c
 import { inheritBackupKeep } from './phases/inherit-keep.ts'
 import { takeBackup } from './phases/take-backup.ts'
 
+type BackupInputs = Parsed & { readonly 'on-server': boolean }
+
+const NO_VOLUMES = 'the backup has the Kubernetes objects, but not the contents of volumes'
+
 /** Takes a backup now. The cluster remembers the destination and the schedule. */
-export const backup: Operation<Parsed, Plan, 'backup' | 'objects'> = {
+export const backup: Operation<BackupInputs, Plan, 'backup' | 'objects'> = {
   name: 'backup',
   tolerates: ['removal', 'drill', 'settings'],
   reportsCluster: false,
   sharesCluster: true,
   prepare: inheritBackupKeep,
-  plan: (context) => assertBucketExists(context).then(() => ({ steps: [] })),
+  async plan(context, inputs) {
+    assertOneDestination(context, inputs['on-server'])
+    await assertBucketExists(context)
+    return { steps: [] }
+  },
   work: (_plan, _inputs, io) => ({
     phases: [storeSettings, { name: 'backup', run: (context) => backUp(context, io) }],
   }),
+}
+
+/** @throws UserError unless the backup goes either to S3, or to a server at the user's request */
+function assertOneDestination({ spec: { backupTo, clusterName } }: Context, onServer: boolean): void {
+  if (backupTo && onServer)
+    throw new UserError(`on-server: the backups of ${clusterName} go to ${backupTo}`, {
+      code: 'backup-destination-conflict',
+      hint: 'Remove on-server. Each server also keeps a copy of its last two backups.',
+    })
+  if (!backupTo && !onServer)
+    throw new UserError(`no backup was taken, because ${clusterName} has no destination for it`, {
+      code: 'backup-destination-missing',
+      hint: `Set ${settingOf('backup-to', 's3://BUCKET/FOLDER')}. For a backup on a server’s disk, which is lost with that machine, set ${settingOf('on-server', true)}.`,
+    })
 }
 
 async function backUp(context: Context, io: ActionIo<'backup' | 'objects'>): Promise<void> {
@@ -29,12 +52,10 @@ async function backUp(context: Context, io: ActionIo<'backup' | 'objects'>): Pro
   const { place, objects, server, result } = await takeBackup(context)
   io.output('backup', place)
   io.output('objects', String(objects))
+  log.info(NO_VOLUMES, OUTCOME)
   reportSchedule(context)
-  await io.summary(plain(`Backup of ${spec.clusterName}: ${result}`))
+  await io.summary(plain(`Backup of ${spec.clusterName}: ${result}. Note that ${NO_VOLUMES}.`))
   if (spec.backupTo)
     log.info(`to list all backups, run ${step('list', { backups: place.replace(/\/[^/]*$/, '') })}`, OUTCOME)
-  else
-    log.warning(
-      `the backup is stored only on ${server} and would be lost with that machine. Set ${settingOf('backup-to', 's3://BUCKET/FOLDER')}`,
-    )
+  else log.notice(`the backup is stored only on ${server}, and is lost with that machine`)
 }

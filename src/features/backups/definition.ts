@@ -1,4 +1,5 @@
 import { inputsFor } from '../../decisions/settings/inputs.ts'
+import { flag } from '../../decisions/values/values.ts'
 import { defineOperation, endJob, runInFrame } from '../../entry/define-operation.ts'
 import { inputsOf } from '../../entry/inputs-of.ts'
 
@@ -9,9 +10,16 @@ export const backup = defineOperation({
   description:
     'Backs up etcd to S3 with everything a restore needs, now and on a schedule, and verifies the backup.',
   icon: 'archive',
-  inputs: inputsOf(inputsFor('on-cluster', 'backup')),
+  inputs: inputsOf({
+    ...inputsFor('on-cluster', 'backup'),
+    'on-server': flag
+      .prefault('false')
+      .describe(
+        'For a cluster without `backup-to`: store the backup on a server’s disk, where it is lost with that machine.',
+      ),
+  }),
   outputs: {
-    backup: 'URL of the snapshot, for `restore-from`. Without `backup-to`, its path on the server.',
+    backup: 'URL of the snapshot, for `restore-from`. With `on-server`, its path on the server.',
     objects: 'Number of Kubernetes objects in the snapshot.',
   },
   run: async (given, io): Promise<unknown> => runInFrame((await import('./backup.ts')).backup, given, io),

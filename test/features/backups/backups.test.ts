@@ -46,15 +46,17 @@ test('token and settings open with their key only', () => {
 
 test.each([
   [{}, 'pass', '30 minutes old: s3://b/prod/1.db'],
-  [{ ageSeconds: 7300 }, 'warn: backup-overdue', 's3://b/prod/1.db'],
-  [{ place: '', ageSeconds: 7300 }, 'warn: backup-overdue', 'no backup yet'],
-  [{ error: 'AccessDenied' }, 'warn: backup-failed', 's1: AccessDenied'],
+  [{ ageSeconds: 7300 }, 'fail: backup-overdue', 's3://b/prod/1.db'],
+  [{ place: '', ageSeconds: 7300 }, 'fail: backup-overdue', 'no backup yet'],
+  [{ ageSeconds: 7300, upSeconds: 60 }, 'warn: backup-pending', 'just started'],
+  [{ error: 'AccessDenied' }, 'fail: backup-failed', 's1: AccessDenied'],
   [{ error: 'AccessDenied', errorAgeSeconds: 2000 }, 'pass', 'minutes old'],
   [{ place: '/var/1.db', everySeconds: 0 }, 'pass', 'only on s1'],
 ])('backups with %j: %s', (change, outcome, detail) => {
   const [status, code] = outcome.split(': ')
   const known = {
     name: 's1',
+    upSeconds: 9000,
     everySeconds: 3600,
     place: 's3://b/prod/1.db',
     ageSeconds: 1800,

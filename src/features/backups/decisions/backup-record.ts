@@ -56,7 +56,7 @@ export const newestSnapshot = (files: readonly StoredFile[]): StoredFile | undef
   snapshotsIn(files).at(-1)
 
 /** The end of a backup's name identifies its cluster's CA. Undefined for a snapshot of RKE2's own. */
-const caOf = ({ key }: StoredFile) => OWN_NAME.exec(key)?.[4]
+export const caOf = ({ key }: StoredFile) => OWN_NAME.exec(key)?.[4]
 
 // Each takes a request, and a name that is used for each pull request has many.
 const MOST_CLUSTERS = 20
@@ -70,12 +70,6 @@ export const newestOfEachCluster = (files: readonly StoredFile[]): StoredFile[] 
   ]
     .toSorted((one, other) => takenAt(other) - takenAt(one))
     .slice(0, MOST_CLUSTERS)
-
-/** The newest backup that is not from the same cluster as `chosen`. */
-export function newestOfOthers(files: readonly StoredFile[], chosen: StoredFile): StoredFile | undefined {
-  const others = files.filter((one) => !RKE2_NAME.test(one.key) && caOf(one) !== caOf(chosen))
-  return caOf(chosen) ? newestSnapshot(others) : undefined
-}
 
 /** The warning for a successful backup after which the server could not delete older files. */
 export const tidyWarning = (error: string) => ({

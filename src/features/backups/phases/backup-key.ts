@@ -4,6 +4,7 @@ import type { Context } from '../../../context/context.ts'
 import { NotListedError, retryUntilVisible } from '../../../context/retry-until-visible.ts'
 import { askServers } from '../../../context/running-versions.ts'
 import { awsClients } from '../../../platform/aws/clients.ts'
+import { ignoreErrors } from '../../../platform/aws/errors.ts'
 import { ensureSecret, listParameters, readSecret } from '../../../platform/aws/parameters.ts'
 import { findRecords } from '../../../platform/nodes/repair-scripts.ts'
 import type { BackupRecord } from '../decisions/backup-record.ts'
@@ -46,6 +47,17 @@ export async function isKeyLost(context: Context): Promise<boolean> {
   ])
   return records.some(({ sealed }) => sealed && !unsealSecrets(key, sealed))
 }
+
+/** A role that only verifies may not read the key, which opens every backup. It can still see whether the key exists. */
+export async function checkKey(context: Context): Promise<'present' | 'lost' | 'unknown'> {
+  const isLost = await ignoreErrors(DENIED, isKeyLost(context))
+  if (isLost !== undefined) return isLost ? 'lost' : 'present'
+  const listed = await ignoreErrors(DENIED, listParameters(context.aws.ssm, posix.dirname(BACKUP_KEY)))
+  if (!listed) return 'unknown'
+  return listed.some(({ name }) => name === BACKUP_KEY) ? 'present' : 'lost'
+}
+
+const DENIED = ['AccessDeniedException']
 
 /** The secrets of a backup; undefined without their key. A copy of the key in this region comes first: the original's region may be down. */
 export async function unsealRecord(

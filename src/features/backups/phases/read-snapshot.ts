@@ -7,12 +7,15 @@ import { parseS3Url, type S3Location, s3Url } from '../../../decisions/values/s3
 import { getObject, listObjects } from '../../../platform/aws/s3.ts'
 import { messageOf, UserError } from '../../../runtime/errors.ts'
 import { parseJson } from '../../../runtime/parse-json.ts'
+import { pluralize } from '../../../runtime/pluralize.ts'
 import {
   backupRecord,
-  newestOfOthers,
+  caOf,
+  newestOfEachCluster,
   newestSnapshot,
   recordOf,
   type StoredFile,
+  snapshotsIn,
   takenAt,
 } from '../decisions/backup-record.ts'
 import type { BackupSnapshot } from '../decisions/restore-faults.ts'
@@ -86,11 +89,7 @@ async function findInS3(context: Context, location: S3Location): Promise<FoundSn
   const named = beside.files.find((file) => file.key === key)
   const { files, folders } = named || !key ? beside : await listObjects(context, { bucket, key: `${key}/` })
   const file = named ?? newestSnapshot(files)
-  const other = file && !named && newestOfOthers(files, file)
-  if (other)
-    context.log.warning(
-      `restore-from: ${s3Url(location)} also contains backups of another cluster, with a different CA. The newest backup overall is used. To restore the other cluster, specify ${s3Url({ bucket, key: other.key })}.`,
-    )
+  if (!named) assertOneCluster(location, files)
   if (file)
     return {
       ...file,
@@ -104,5 +103,22 @@ async function findInS3(context: Context, location: S3Location): Promise<FoundSn
     below.length
       ? `Specify the folder of one cluster: ${below.join(', ')}.`
       : `To list the bucket, run aws s3 ls --recursive s3://${bucket}.`,
+  )
+}
+
+/** The newest backup may be that of an empty cluster which has taken the name. @throws UserError if the folder has those of several clusters */
+function assertOneCluster(folder: S3Location, files: readonly StoredFile[]): void {
+  const newest = newestOfEachCluster(files)
+  if (newest.length < 2) return
+  const choices = newest.map((file) => {
+    const count = snapshotsIn(files).filter((one) => caOf(one) === caOf(file)).length
+    return `\n  ${s3Url({ ...folder, key: file.key })} (${(file.bytes / 1_000_000).toFixed(1)} MB, the newest of ${pluralize(count, 'backup')})`
+  })
+  throw new UserError(
+    `restore-from: ${s3Url(folder)} has the backups of several clusters, so nothing was created`,
+    {
+      code: 'backups-ambiguous',
+      hint: `To keep using the folder, move the other clusters’ files out of it: the last eight characters of a name identify the cluster. Or set restore-from to one backup:${choices.join('')}`,
+    },
   )
 }

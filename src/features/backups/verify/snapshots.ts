@@ -4,15 +4,25 @@ import { step } from '../../../runtime/next-step.ts'
 import { pluralize } from '../../../runtime/pluralize.ts'
 import { answers, type NodeAnswer } from '../../../verify/checks/probes/query-nodes.ts'
 import type { ServerProbe } from '../../../verify/checks/probes/server-script.ts'
-import { type Check, noAnswer, pass, skip, type Verdict, warn } from '../../../verify/checks/verdict/check.ts'
+import {
+  type Check,
+  fail,
+  noAnswer,
+  pass,
+  skip,
+  type Verdict,
+  warn,
+} from '../../../verify/checks/verdict/check.ts'
 import { tidyWarning } from '../decisions/backup-record.ts'
 import { LOST_KEY, RESCUE } from '../decisions/backup-secrets.ts'
 
 export const snapshots: Check = {
   name: 'snapshots',
-  claim: 'etcd has a readable snapshot that is as recent as its schedule requires.',
+  claim:
+    'etcd has a readable snapshot that is as recent as its schedule requires, and backups can be restored.',
   settles: true,
   onHosts: true,
+  repairable: true,
   async run({ servers, context }) {
     const probes = await servers('etcd')
     const verdict = evaluateSnapshots(probes)
@@ -20,17 +30,25 @@ export const snapshots: Check = {
     if (verdict.status === 'fail') return verdict
     const evidence = [verdict.detail, ...(verdict.evidence ?? [])]
     if (context.backupTo && !hasBackups)
-      return warn(
+      return fail(
         'backups-not-set-up',
         `backup-to is ${context.backupTo}, but no server is set up for backups`,
         `Run ${step('backup')}.`,
-        { evidence },
+        { evidence, isFinal: true },
       )
-    if (!hasBackups || !(await context.isBackupKeyLost?.())) return verdict
+    const key = hasBackups ? await context.checkBackupKey?.() : undefined
+    if (key === 'lost')
+      return fail(
+        'backup-key-lost',
+        LOST_KEY,
+        `Run ${step('backup')} now, to take one that can be restored. ${RESCUE}`,
+        { evidence, isFinal: true },
+      )
+    if (key !== 'unknown' || verdict.status === 'warn') return verdict
     return warn(
-      'backup-key-lost',
-      LOST_KEY,
-      `Run ${step('backup')} now, to take one that can be restored. ${RESCUE}`,
+      'backup-key-unknown',
+      `${verdict.detail}; the role may not look for the key that a restore needs`,
+      'Give the role this release’s policies/verify.json.',
       { evidence },
     )
   },
@@ -46,9 +64,12 @@ export function evaluateSnapshots(servers: readonly NodeAnswer<ServerProbe>[]): 
   if (incomplete) return incomplete
   const found = answers(servers).map(({ node: { name }, answer }) => ({ name, ...answer.snapshots }))
   const own = evaluateOnDisks(found)
-  const backups = evaluateBackups(found.flatMap(({ name, backup }) => (backup ? { name, ...backup } : [])))
+  const backups = evaluateBackups(
+    found.flatMap(({ name, upSeconds, backup }) => (backup ? { name, upSeconds, ...backup } : [])),
+  )
   if (!backups) return own
-  if (own.status === 'warn') return { ...own, detail: `${own.detail}; ${backups.detail}` }
+  if (backups.status !== 'fail' && (own.status === 'warn' || own.status === 'fail'))
+    return { ...own, detail: `${own.detail}; ${backups.detail}` }
   return { ...backups, evidence: own.evidence ?? [] }
 }
 
@@ -74,9 +95,11 @@ function evaluateOnDisks(found: readonly Snapshots[]): Verdict {
   const gaps = new Map(
     [...new Set(scheduled.map(({ schedule }) => schedule))].map((each) => [each, longestGapSeconds(each)]),
   )
+  // RKE2 takes snapshots by default. Only one who has given it a bucket relies on them.
+  const problem = scheduled.some(({ s3 }) => s3) ? fail : warn
   const unreadable = scheduled.find(({ schedule }) => !gaps.get(schedule))
   if (unreadable)
-    return warn(
+    return problem(
       'schedule-never-runs',
       `${unreadable.name}: the schedule "${unreadable.schedule}" never runs`,
       'Correct etcd-snapshot-schedule-cron in rke2-server-config. The default is 0 */12 * * *.',
@@ -85,7 +108,7 @@ function evaluateOnDisks(found: readonly Snapshots[]): Verdict {
   const overdue = scheduled.filter((one) => isOverdue(one, gaps.get(one.schedule)))
   // Every server takes its own snapshots, and one is enough to restore the cluster.
   if (scheduled.length && overdue.length === scheduled.length)
-    return warn(
+    return problem(
       'snapshot-overdue',
       newest
         ? `the newest snapshot is ${formatAge(newest.ageSeconds)} old`
@@ -120,10 +143,13 @@ function describe(found: Snapshots): string {
   return `${name}: ${pluralize(count, 'snapshot')} in ${directory}, ${plan}${last}`
 }
 
-type Backups = NonNullable<ServerProbe['snapshots']['backup']> & { readonly name: string }
+type Backups = NonNullable<ServerProbe['snapshots']['backup']> & Pick<Snapshots, 'name' | 'upSeconds'>
 
 // If the others don't take a backup, the last of seven servers does so after half an hour.
 const MAX_DELAY_SECONDS = 3600
+
+// Servers that were off notice within minutes that a backup is due.
+const CATCH_UP_SECONDS = 600
 
 /** What the servers know of backups. Undefined if none of them was ever asked for one. */
 export function evaluateBackups(servers: readonly Backups[]): Verdict | undefined {
@@ -140,14 +166,17 @@ export function evaluateBackups(servers: readonly Backups[]): Verdict | undefine
     : 'there is no backup yet'
   const remedy = `Run ${step('backup')} to take a backup now, or to see why it fails.`
   if (failed)
-    return warn(
+    return fail(
       'backup-failed',
       `${detail}; the last attempt failed on ${failed.name}: ${failed.error}`,
       remedy,
+      { isAnswered: true },
     )
   const age = newest?.ageSeconds ?? Math.max(...servers.map(({ ageSeconds }) => ageSeconds))
   if (every && age > every + Math.min(every, MAX_DELAY_SECONDS))
-    return warn('backup-overdue', `${detail}; the next backup is overdue`, remedy)
+    return servers.every(({ upSeconds }) => upSeconds < CATCH_UP_SECONDS)
+      ? warn('backup-pending', `${detail}; the servers have just started, and the next backup is due`, remedy)
+      : fail('backup-overdue', `${detail}; the next backup is overdue`, remedy, { isAnswered: true })
   // Servers that have only seen the newest backup in the bucket know nothing of its error.
   const tidyError = servers.find((one) => one.tidyError && one.place === newest?.place)?.tidyError
   const untidy = tidyError && tidyWarning(tidyError)

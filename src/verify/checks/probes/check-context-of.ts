@@ -4,7 +4,7 @@ import { configuredBy } from '../../../decisions/failures/components.ts'
 import { parseSettings } from '../../../decisions/settings/kept-settings.ts'
 import { requestedLabelsAndTaints } from '../../../decisions/settings/labels-and-taints.ts'
 import type { MachineCounts } from '../../../decisions/state/nodes.ts'
-import { isKeyLost } from '../../../features/backups/phases/backup-key.ts'
+import { checkKey } from '../../../features/backups/phases/backup-key.ts'
 import { readSettings } from '../../../platform/aws/settings.ts'
 import { jobRedaction } from '../../../platform/github/job-secrets.ts'
 import { runUrl } from '../../../platform/github/run-url.ts'
@@ -30,7 +30,7 @@ export function checkContextOf(context: Context, wanted?: MachineCounts): CheckC
       return stored === undefined ? undefined : parseSettings(stored)
     },
     backupTo: spec.backupTo,
-    isBackupKeyLost: () => isKeyLost(context).catch(() => false),
+    checkBackupKey: () => checkKey(context),
     wanted,
     runner,
     clock,

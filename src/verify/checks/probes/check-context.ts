@@ -34,8 +34,8 @@ export interface CheckContext extends Waiter {
   links?(): Promise<{ readonly mesh?: unknown; readonly wireguard?: unknown } | undefined>
   /** Where the settings say that backups go. */
   readonly backupTo?: string | undefined
-  /** Whether the servers take backups that a restore would refuse. False if the role may not read the key. */
-  isBackupKeyLost?(): Promise<boolean>
+  /** Whether the key that opens the backups is still there; `unknown` if the role may not find out. */
+  checkBackupKey?(): Promise<'present' | 'lost' | 'unknown'>
   /** How many machines there should be, if this run knows it. Otherwise their tags are used. */
   readonly wanted?: MachineCounts | undefined
   /** How many conformance tests to run, smoke by default, and where the results of longer runs go. */
