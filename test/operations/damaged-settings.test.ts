@@ -56,7 +56,7 @@ test('the run after a kill makes the settings readable for earlier releases agai
     at: Object.assign(/./, { test: () => !first().startsWith('{') }),
   })
   expect(first()).toBe('@draft')
-  await ok('backup shop')
+  await ok('backup shop --on-server')
   const text = [1, 2, 3].map((part) => account.readParameter(`${PATH}/${part}`)).join('')
   expect(JSON.parse(text)['node-setup']).toContain('b'.repeat(9000))
 })
@@ -71,9 +71,9 @@ test('settings that an earlier release has torn stop neither list nor verify, an
   })
   await ok('list')
   await ok('verify shop --checks api')
-  await refused('backup shop', 'settings-missing', 'damaged')
+  await refused('backup shop --on-server', 'settings-missing', 'damaged')
   await ok(`up shop ${ONE}`)
-  await ok('backup shop')
+  await ok('backup shop --on-server')
 })
 
 const ADMISSION = `--pod-security '${JSON.stringify({
@@ -97,11 +97,11 @@ test.each([undefined, null])(
     const { call, ok, account } = await running(`${ONE} ${ADMISSION}`)
     const Value = JSON.stringify({ ...JSON.parse(account.readParameter(`${PATH}/1`)), 'pod-security': value })
     await call('ssm', 'PutParameter', { Name: `${PATH}/1`, Value, Type: 'SecureString', Overwrite: true })
-    for (const line of ['upgrade shop --restart', 'up shop', 'backup shop'])
+    for (const line of ['upgrade shop --restart', 'up shop', 'backup shop --on-server'])
       expect((await ok(line)).text).toMatch(
         /use a file for pod-security, but the stored settings lack it.*up shop --pod-security/,
       )
-    for (const line of [`up shop ${ADMISSION}`, 'backup shop'])
+    for (const line of [`up shop ${ADMISSION}`, 'backup shop --on-server'])
       expect((await ok(line)).text).not.toMatch(/lack it|not applied/)
     expect(account.readParameter(`${PATH}/1`)).toContain('AdmissionConfiguration')
   },

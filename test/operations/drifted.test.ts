@@ -128,7 +128,7 @@ test('an invitation without a topology leads to no EC2 machines, and other comma
 test('a changed token gets its own advice', async () => {
   const { account, run } = await running()
   account.scripts['take-backup'] = failing('the cluster token has changed')
-  expect(await run('backup shop')).toFailWith('backup-failed', 'Store the new token')
+  expect(await run('backup shop --on-server')).toFailWith('backup-failed', 'Store the new token')
 })
 
 test('timeout also limits the first wait for servers that do not answer', async () => {

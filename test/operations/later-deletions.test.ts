@@ -71,7 +71,7 @@ test.each(['rke2-action:expires-at', 'rke2-action:hold-until'])(
       expect((await played.ok(line)).text).toMatch(
         `stays until ${NEXT_WEEK}, but its machines shut down at 2027-01-05T09:00`,
       )
-    await played.ok('backup shop')
+    await played.ok('backup shop --on-server')
     expect(played.daysLeft()).toEqual([7, 7])
     expect((await played.ok('list')).text).not.toContain('shut down')
   },
@@ -88,7 +88,7 @@ test.each([
   const [{ instanceId }] = played.machines()
   await played.call('ec2', 'StopInstances', { InstanceIds: [instanceId] })
   edit(played, instanceId)
-  await played.ok('backup shop')
+  await played.ok('backup shop --on-server')
   expect((await played.ok('list')).text).toContain('may still shut down')
   await played.ok('up shop')
   expect(played.daysLeft()).toEqual([7, 7])
@@ -160,12 +160,12 @@ test.each([
 test.each(['up shop', 'backup shop'])(
   'verify notices a deleted key of backups, and "%s" takes one that opens',
   async (line) => {
-    const { ok, call } = await running(`${ONE} --backup-to s3://acme --backup-every 6h`)
+    const { ok, run, call } = await running(`${ONE} --backup-to s3://acme --backup-every 6h`)
     await call('ssm', 'DeleteParameter', { Name: KEY })
     // Another cluster creates a new key.
     if (line === 'up shop') await ok(`up other ${ONE} --backup-to s3://acme --backup-every 6h`)
-    for (const one of ['verify shop --checks snapshots', line])
-      expect((await ok(one)).text).toContain('no longer opens this cluster’s backups')
+    expect((await run('verify shop --checks snapshots')).exitCode).toBe(3)
+    expect((await ok(line)).text).toContain('no longer opens this cluster’s backups')
     expect((await ok('verify shop --checks snapshots')).text).not.toContain('no longer opens')
     await ok('plan test --restore-from s3://acme/shop')
   },

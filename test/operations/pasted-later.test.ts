@@ -50,7 +50,7 @@ const PRINTERS: Record<string, (played: Played) => Promise<string[]>> = {
   'a postponed expiry': async ({ ok, wait, machines, time }) => {
     await ok(`${UP} --ttl 2h`)
     await wait(machines()[0].endsAt - time.now() - 9000)
-    return printedIn((await ok('backup shop')).text)
+    return printedIn((await ok('backup shop --on-server')).text)
   },
 }
 

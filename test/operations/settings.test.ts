@@ -53,7 +53,9 @@ test.each(['SIGINT', 'SIGKILL'])(
   async (signal) => {
     const { ok, run, machines } = await running()
     await run("upgrade shop --rke2-config 'debug: true'", { signal, at: /upgrade-rke2/ })
-    expect((await ok('backup shop')).text).toMatch(/not all nodes have the new rke2-config.* upgrade shop/)
+    expect((await ok('backup shop --on-server')).text).toMatch(
+      /not all nodes have the new rke2-config.* upgrade shop/,
+    )
     await ok('upgrade shop')
     expect(machines().map(({ config }) => config.debug)).toEqual([true, true])
     expect((await ok('upgrade shop')).text).toContain('nothing to upgrade')
@@ -67,7 +69,7 @@ test('a change that was interrupted can be taken back', async () => {
   expect(machines().map(({ config }) => config.debug)).toEqual([undefined, undefined])
 })
 
-test.each(['upgrade shop --restart', 'scale shop --agents 2', 'backup shop'])(
+test.each(['upgrade shop --restart', 'scale shop --agents 2', 'backup shop --on-server'])(
   'after a killed save, %s names up at once',
   async (line) => {
     const { run, refused } = await running()

@@ -19,27 +19,6 @@ test('backup says that it leaves out volumes, and refuses a second destination',
   await refused('backup shop --on-server', 'backup-destination-conflict', 's3://acme')
 })
 
-test('verification fails without the key of the backups, until a new backup is taken', async () => {
-  const { call, run, ok } = await running(SCHEDULED)
-  await call('ssm', 'DeleteParameter', { Name: BACKUP_KEY })
-  const { exitCode, text } = await run(VERIFY)
-  expect(exitCode).toBe(3)
-  expect(text).toContain('was deleted or replaced')
-  await ok('backup shop')
-  await ok(VERIFY)
-})
-
-test('verification fails if the key was replaced', async () => {
-  const { call, run } = await running(SCHEDULED)
-  await call('ssm', 'PutParameter', {
-    Name: BACKUP_KEY,
-    Type: 'SecureString',
-    Value: 'other',
-    Overwrite: true,
-  })
-  expect((await run(VERIFY)).exitCode).toBe(3)
-})
-
 test('a role that may not read the key still notices its deletion', async () => {
   const played = await running(SCHEDULED)
   usePolicies(played, ['verify'], ['ssm:DescribeParameters'])

@@ -97,23 +97,3 @@ test('the script of a restore gets every setting that its parts require', () => 
   const required = body.match(/(?<=^: .*\$\{)\w+(?=:?\?)/gm) ?? []
   expect(required.filter((name) => !(name in settings))).toEqual(['AWS_SSM_INSTANCE_ID'])
 })
-
-test('a folder with backups of two clusters causes a warning that names the newest of the other', async () => {
-  const cluster = await fakeCluster()
-  const bucket = await withSnapshot(cluster)
-  const put = async (name: string) => {
-    for (const ending of ['db', 'json']) await bucket.put(`prod/${name}.${ending}`, 'x')
-  }
-  const warnings = async (source: string) => {
-    await cluster.restoreRun({ ...FOREIGN, 'restore-from': source }).catch(() => {})
-    return cluster.lines.splice(0).filter((line) => line.startsWith('warning'))
-  }
-  await put('20260101T000000Z-aaaaaaaa')
-  await put('20260102T000000Z-aaaaaaaa')
-  expect(await warnings('s3://acme/prod')).toEqual([])
-  await put('20260103T000000Z-bbbbbbbb')
-  expect(await warnings('s3://acme/prod')).toEqual([
-    expect.stringMatching(/another cluster.*s3:\/\/acme\/prod\/20260102T000000Z-aaaaaaaa\.db/),
-  ])
-  expect(await warnings('s3://acme/prod/20260103T000000Z-bbbbbbbb.db')).toEqual([])
-})

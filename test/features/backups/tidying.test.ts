@@ -40,7 +40,7 @@ test('a save is complete although its tag stays on the machines', async () => {
   expect(text).toMatch(/still have the tag .* is denied.*rke2-action up shop/)
   isDenied = false
   await played.ok('up shop')
-  await played.ok('backup shop')
+  await played.ok('backup shop --on-server')
 })
 
 test('an image that failed is reported as such, also if it can’t be deleted', async () => {

@@ -21,7 +21,7 @@ test.each([
   UP.replace('cluster', 'cluster+teardown'),
   `${UP.replace('cluster', 'cluster+teardown')} --only-own`,
   'uses save shop --as golden --then delete',
-  'uses backup shop',
+  'uses backup shop --on-server',
 ])('between the steps of a job, another one of its run is refused: %s', async (second) => {
   const played = await start()
   const { own, other, between } = await beside(played, `${UP} --rke2-version v1.35 --teardown always`, second)
@@ -37,28 +37,32 @@ test('the post step of a refused job leaves the lease, so on-busy: wait keeps wa
   expect(results[1]).toFailWith('timeout', 'to be free')
 })
 
-test.each(['chain', 'cluster+backup'])(
-  'no post step of %s frees the cluster before the one that deletes it',
-  async (actions) => {
-    const played = await start()
-    const isFree = () =>
-      played.machines().length > 0 &&
-      ![...played.world.parameters.keys()].some((name) => name.includes('/lease.'))
-    const at = Object.assign(/./, { test: isFree })
-    const { exitCode, interruptedAt } = await played.run(`uses ${actions} shop ${ONE} --teardown always`, {
+test.each([
+  ['chain', ''],
+  ['cluster+backup', '--backup-to s3://acme'],
+])('no post step of %s frees the cluster before the one that deletes it', async (actions, options) => {
+  const played = await start()
+  const isFree = () =>
+    played.machines().length > 0 &&
+    ![...played.world.parameters.keys()].some((name) => name.includes('/lease.'))
+  const at = Object.assign(/./, { test: isFree })
+  const { exitCode, interruptedAt } = await played.run(
+    `uses ${actions} shop ${ONE} --teardown always ${options}`.trim(),
+    {
       at,
       signal: 'SIGKILL',
-    })
-    expect([exitCode, interruptedAt, played.names()]).toEqual([0, undefined, []])
-  },
-)
+    },
+  )
+  expect([exitCode, interruptedAt, played.names()]).toEqual([0, undefined, []])
+})
 
 test('jobs hand a cluster on with needs', async () => {
   const { ok, inOneRun, names } = await start()
   await inOneRun(async () => {
     await ok(`uses provision-nodes shop ${ONE}`)
-    for (const action of ['bootstrap-first-server', 'join-agents', 'install-cilium', 'cluster', 'backup'])
+    for (const action of ['bootstrap-first-server', 'join-agents', 'install-cilium', 'cluster'])
       await ok(`uses ${action} shop`)
+    await ok('uses backup shop --on-server')
     await ok('uses teardown shop --only-own')
   })
   expect(names()).toEqual([])
@@ -67,14 +71,14 @@ test('jobs hand a cluster on with needs', async () => {
 test('jobs that only load images or take backups share a cluster', async () => {
   const { own, other } = await beside(
     await running(),
-    'uses backup shop',
+    'uses backup shop --on-server',
     'uses load-images shop --images ./first.tar',
   )
   expect([own.exitCode, other.exitCode]).toEqual([0, 0])
 })
 
 test('no job deletes a cluster that another one shares', async () => {
-  const { other } = await beside(await running(), 'uses backup shop', `${UP} --teardown always`)
+  const { other } = await beside(await running(), 'uses backup shop --on-server', `${UP} --teardown always`)
   expect(other).toFailWith('cluster-busy')
 })
 

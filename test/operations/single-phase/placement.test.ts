@@ -59,10 +59,10 @@ test.each([
 })
 
 test('without install-cilium, snapshots notices that backups were never set up', async () => {
-  const { ok } = await start()
+  const { ok, run } = await start()
   await ok(`uses ${FIVE.replace('+install-cilium', '')} shop ${ONE} --config 'backup-to: s3://acme'`)
-  expect((await ok('uses verify-ha shop --checks snapshots')).text).toMatch(
-    /::warning.*no server is set up for backups/,
+  expect((await run('uses verify-ha shop --checks snapshots')).text).toMatch(
+    /::error.*no server is set up for backups/,
   )
   await ok('backup shop')
   expect((await ok('uses verify-ha shop --checks snapshots')).text).not.toContain('set up for backups')

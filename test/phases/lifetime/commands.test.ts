@@ -24,7 +24,7 @@ test.each([
   'upgrade shop --rke2-version v1.36',
   'save shop --as golden',
   'scale shop --agents 2',
-  'backup shop',
+  'backup shop --on-server',
 ])('seconds before the expiry, the cluster outlives %s', async (line) => {
   const { ok, wait, machines, time } = await running(`${ONE} --ttl 2h`)
   await wait(machines()[0].endsAt - time.now() - 9000)

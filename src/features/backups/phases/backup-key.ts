@@ -57,7 +57,7 @@ export async function checkKey(context: Context): Promise<'present' | 'lost' | '
   return listed.some(({ name }) => name === BACKUP_KEY) ? 'present' : 'lost'
 }
 
-const DENIED = ['AccessDeniedException']
+const DENIED = ['AccessDenied', 'AccessDeniedException']
 
 /** The secrets of a backup; undefined without their key. A copy of the key in this region comes first: the original's region may be down. */
 export async function unsealRecord(
