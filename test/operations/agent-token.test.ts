@@ -20,7 +20,7 @@ test('a copy and a restore have both tokens of their original, and new agents jo
   await ok(`up shop ${ONE} ${QUICK} --kms-key ${KEY} --backup-to s3://acme`)
   const tokens = tokensOf(played, 'shop')
   expect(new Set(tokens).size).toBe(2)
-  await ok('backup shop --on-server')
+  await ok('backup shop --backup-to s3://acme')
   await ok('save shop --as base --then delete')
   const copy = await ok(`up copy --from base ${QUICK}`)
   await ok(`scale copy --agents 2`)
