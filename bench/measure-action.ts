@@ -22,9 +22,9 @@ export interface Ended {
 
 export type Inputs = Readonly<Record<string, string | number>>
 
-// Prints the peak memory at the end of the process. Later /proc no longer has it.
+// Prints the peak memory at the end of the process. Later /proc no longer has it, and getrusage would include the parent's memory at the fork.
 const TELL =
-  "--import=data:text/javascript,process.on('exit',()=>process._rawDebug('maxRSS',process.resourceUsage().maxRSS))"
+  "--import=data:text/javascript,import{readFileSync}from'node:fs';process.on('exit',()=>process._rawDebug('maxRSS',parseInt(readFileSync('/proc/self/status','utf8').split('VmHWM:')[1])))"
 
 const environmentOf = ({ endpoint, accessKeyId, secretAccessKey }: Account) => ({
   AWS_ENDPOINT_URL: endpoint,

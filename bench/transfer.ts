@@ -1,5 +1,7 @@
-import { mkdtempSync, rmSync, statSync, writeFileSync } from 'node:fs'
+import { mkdtempSync, rmSync, statSync } from 'node:fs'
+import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
+import { userClient } from '../test/features/backups/test-bucket.ts'
 import { startRealCloud } from './bench-cloud.ts'
 import { type Inputs, lastLines } from './measure-action.ts'
 import { BACKUPS, createSite, ONE_SERVER, type Site } from './restore-site.ts'
@@ -41,15 +43,17 @@ export async function measureTransfers(dist: string, small: number, large: numbe
 
 /** The action's peak RSS in MiB, for each way that a backup takes. A file reaches the server through a session. */
 async function moveBackup(site: Site, directory: string) {
-  const { run, bucket } = site
+  const { run, bucket, cloud } = site
   const restore = async (inputs: Inputs) => {
     const { rss } = await run('cluster', 'copy', { ...ONE_SERVER, ...inputs })
     await run('teardown', 'copy')
     return rss
   }
   const backup = (await run('backup', 'prod')).rss
-  for (const key of await bucket.keys('prod/'))
-    writeFileSync(join(directory, key.replace(/.*\./, 'backup.')), await bucket.get(key))
+  for (const Key of await bucket.keys('prod/')) {
+    const { Body } = await userClient(cloud).getObject({ Bucket: 'acme', Key })
+    await writeFile(join(directory, Key.replace(/.*\./, 'backup.')), Body)
+  }
   const file = join(directory, 'backup.db')
   const peaks: Record<string, number> = {
     backup,
