@@ -1,18 +1,15 @@
-import * as z from 'zod'
 import { type Creator, foreignOwner, readCreator, runRepository } from '../decisions/state/owner.ts'
 import type { AwsClients } from '../platform/aws/clients.ts'
 import { ignoreErrors } from '../platform/aws/errors.ts'
 import { findHybridNodes } from '../platform/aws/hybrid-nodes.ts'
 import { findInstances } from '../platform/aws/instances.ts'
 import { retryOutage } from '../platform/aws/retry.ts'
-import { jobFile } from '../platform/github/job-store.ts'
+import { jobFiles } from '../platform/github/job-files.ts'
 import { runUrl } from '../platform/github/run-url.ts'
 import { UserError } from '../runtime/errors.ts'
 import { settingOf } from '../runtime/next-step.ts'
 import type { ClusterRef, Context } from './context.ts'
 import { fetchFirstTags } from './ownership.ts'
-
-const ownerFile = (cluster: string) => jobFile(`owner.${cluster}.json`, z.object({ owner: z.string() }))
 
 type OwnerContext = Pick<
   Context<ClusterRef & { readonly clusterOwner?: string | undefined }>,
@@ -42,11 +39,11 @@ export async function assertOwner(context: OwnerContext): Promise<void> {
         hint: `Nothing was changed. For a cluster of your own, choose another cluster-name. If you do mean this one, or your repository was renamed, set ${settingOf('cluster-owner', owner)}.`,
       },
     )
-  if (spec.clusterOwner) ownerFile(cluster).tryWrite(env, { owner: spec.clusterOwner })
+  if (spec.clusterOwner) jobFiles.owner(cluster).tryWrite(env, { owner: spec.clusterOwner })
 }
 
 export const namedOwner = ({ env = {}, spec }: Pick<OwnerContext, 'env' | 'spec'>): string | undefined =>
-  spec.clusterOwner ?? ownerFile(spec.clusterName).tryRead(env)?.owner
+  spec.clusterOwner ?? jobFiles.owner(spec.clusterName).tryRead(env)?.owner
 
 const DENIED = ['AccessDenied', 'UnauthorizedOperation']
 

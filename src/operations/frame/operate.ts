@@ -1,3 +1,4 @@
+import { assertOwner } from '../../context/assert-owner.ts'
 import type { Context } from '../../context/context.ts'
 import { openContext } from '../../context/open-context.ts'
 import { ownership } from '../../context/ownership.ts'
@@ -54,6 +55,9 @@ export async function operate<Inputs extends Parsed, Planned extends Plan, Outpu
     return (await plan(opened)).plan
   }
 
+  const { clusterName, clusterOwner, awsRegion } = spec
+  // Before the lease, which would lock the owner out. The plan checks again, because the name may change hands meanwhile.
+  await assertOwner(openContext({ clusterName, clusterOwner, awsRegion }, io))
   if (!io.isWholeJob) noteUserSettings(spec.clusterName, inputs.given, io.env)
   const leased = { ...io, shares: operation.sharesCluster }
   return withClusterLease(spec, leased, async (opened, note) => {

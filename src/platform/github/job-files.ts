@@ -80,6 +80,8 @@ export const jobFiles = {
   /** The keys that the job's steps were given, with their lines, by input. */
   settings: (cluster: string) =>
     jobFile(`settings.${cluster}.json`, z.object({ byInput: z.record(z.string(), z.array(userSetting)) })),
+  /** The `cluster-owner` that a step was given. */
+  owner: (cluster: string) => jobFile(`owner.${cluster}.json`, z.object({ owner: z.string() })),
   /** The paths of a `config` that check-inputs has rewritten. */
   configCopy: jobFile('config-copy.json', z.object({ copy: z.string(), original: z.string() })),
   /** The call of a reusable workflow: when its work must end, in milliseconds since the epoch, and when it deletes the cluster. */
