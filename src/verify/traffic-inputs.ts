@@ -1,6 +1,7 @@
 import { join } from 'node:path'
 import * as z from 'zod'
 import type { InputError } from '../decisions/settings/settings.ts'
+import { findSecrets } from '../decisions/values/find-secrets.ts'
 import { count, duration, text } from '../decisions/values/values.ts'
 import type { TrafficLimits } from './drills/evaluate-traffic.ts'
 
@@ -18,8 +19,8 @@ const probeUrl = z
     error: 'must be a URL, such as http://shop.default/health',
   })
   .transform((url) => new URL(url))
-  .refine(({ username, password }) => !username && !password, {
-    error: 'must have no user or password, because the Run Command history would show them',
+  .refine(({ username, password, href }) => !username && !password && !findSecrets(href).length, {
+    error: 'must have no user, password or token, because the Run Command history would show them',
   })
   .transform(({ href }) => href)
 

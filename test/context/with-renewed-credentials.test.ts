@@ -53,6 +53,20 @@ test.each(['false', 'off'])('RKE2_ACTION_RENEW_CREDENTIALS=%s turns renewal off'
   expect([errors[0], renewals]).toEqual([expect.stringContaining('have expired'), []])
 })
 
+test('by default, a role that a session policy may limit is not assumed again, and the error says what to set', async () => {
+  delete process.env['RKE2_ACTION_RENEW_CREDENTIALS']
+  process.env['GITHUB_ACTIONS'] = 'true'
+  const { errors, renewals } = await callLater({ expired: true })
+  expect(renewals).toEqual([])
+  expect(errors[0]).toContain('RKE2_ACTION_RENEW_CREDENTIALS: true')
+})
+
+test('by default, a role of setup is assumed again', async () => {
+  delete process.env['RKE2_ACTION_RENEW_CREDENTIALS']
+  job.state.role = 'ci-acme-shop-d3edcbd8-pr'
+  expect((await callLater({ expired: true })).errors).toEqual([])
+})
+
 test('a failed renewal is a warning with the consequence, and the call fails as expired', async () => {
   job.state.tokenStatus = 403
   const { errors, lines } = await callLater({ expired: true })

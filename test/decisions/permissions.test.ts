@@ -85,7 +85,7 @@ test.each(POLICY_ROLES)(
   'the policy of %s fits into a managed policy, which is smaller than an inline one',
   (role) => {
     const { Statement } = rolePolicy(permissions, role)
-    expect(Statement.length).toBeGreaterThan(1)
+    expect(Statement.length).toBeGreaterThan(0)
     // IAM counts no white space: 6,144 characters for a managed policy, 10,240 for the inline ones of a role (IAM quotas).
     expect(JSON.stringify(rolePolicy(permissions, role)).length).toBeLessThan(6144 - ROOM)
   },

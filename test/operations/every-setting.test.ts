@@ -34,6 +34,10 @@ const APPLIED: Changes = {
   'allowed-cidrs': ['203.0.113.0/24', inGroups('203.0.113.0/24')],
   expose: ['30080', ({ world }) => has(world.listeners, '30080')],
   'expose-cidrs': ['198.51.100.0/24', inGroups('198.51.100.0/24')],
+  'metadata-hop-limit': [
+    '2',
+    ({ world }) => [...world.instances.values()].every(({ hopLimit }) => hopLimit === 2),
+  ],
   'ports-between-nodes': ['9100', inGroups('9100')],
   hubble: ['false', (played) => !inCilium(/relay:\s+enabled: true/)(played)],
   wireguard: ['false', (played) => !inCilium(/type: wireguard/)(played)],
@@ -72,10 +76,7 @@ const REPORTED: Changes = {
   'cluster-cidr': ['10.44.0.0/16', LISTED],
   'service-cidr': ['10.45.0.0/16', LISTED],
   tags: ['team=shop', LISTED],
-  'permissions-boundary': ['arn:aws:iam::123456789012:policy/limit', LISTED],
   'iam-path': ['/team/', LISTED],
-  'kms-key': ['arn:aws:kms:eu-west-1:123456789012:key/k', LISTED],
-  'metadata-hop-limit': ['2', LISTED],
   'rke2-version': ['latest', /rke2-version latest .*upgrade shop --rke2-version latest/],
   'server-taints': ['none', LISTED],
   'server-labels': ['team=shop', LISTED],
@@ -86,7 +87,6 @@ const REPORTED: Changes = {
   'rke2-agent-config': ['{kubelet-arg: [max-pods=200]}', LISTED],
   registries: ['{mirrors: {docker.io: {endpoint: [https://mirror.example]}}}', LISTED],
   'audit-policy': ['{apiVersion: audit.k8s.io/v1, kind: Policy, rules: [{level: Metadata}]}', LISTED],
-  'pod-security': ['baseline', LISTED],
   manifests: ['{apiVersion: v1, kind: Namespace, metadata: {name: shop}}', /manifests are only applied when/],
   storage: ['ebs', LISTED],
   'cloud-provider': ['aws', LISTED],
@@ -97,7 +97,6 @@ const REPORTED: Changes = {
 const REPORTED_TOO: Changes = {
   balancer: ['none', LISTED],
   isolate: ['true', LISTED],
-  'instance-profile': ['ours', LISTED],
   'security-group-ids': ['sg-0123456789abcdef0', LISTED],
   protect: ['true', ({ daysLeft }) => daysLeft().every((days) => days > 1000)],
 }
@@ -112,6 +111,13 @@ const ON_OWN_MACHINES: Changes = {
 
 /** The run changes nothing. */
 const REFUSED: Changes = {
+  'permissions-boundary': [
+    'arn:aws:iam::123456789012:policy/limit',
+    /permissions-boundary: a running cluster/,
+  ],
+  'kms-key': ['arn:aws:kms:eu-west-1:123456789012:key/k', /kms-key: a running cluster/],
+  'pod-security': ['baseline', /pod-security: a running cluster/],
+  'instance-profile': ['ours', /instance-profile: a running cluster/],
   from: ['golden', /from: shop already exists/],
   topology: ['edge', /machines: own: shop has EC2 instances/],
   machines: ['own', /machines: own: shop has EC2 instances/],
@@ -164,7 +170,7 @@ test.each(Object.entries({ APPLIED, APPLIED_TOO, REPORTED, REPORTED_TOO }))(
 test.each([`${SHARED_TOKEN}-small`, `${HASHED_SETTINGS}-small`])(
   'a cluster of an earlier release gets each setting, or the run says why not: %s',
   async (from) => {
-    const names = ['network', 'registries', 'audit-policy', 'pod-security', 'kms-key', 'node-setup', 'tags']
+    const names = ['network', 'registries', 'audit-policy', 'node-setup', 'tags']
     const changes = Object.entries(REPORTED).filter(([name]) => names.includes(name))
     expect(await ignoredBy(await start({ from }), Object.fromEntries(changes))).toEqual([])
   },

@@ -385,8 +385,8 @@ describe('a read-only colleague', () => {
     ))
   test('downloads backups and images from a bucket without a key of its own', () =>
     expectAll('colleague', { readImages, backup: MAIN_ONLY['read a backup'] }, true))
-  test('reads the secrets of a cluster without the key', () =>
-    expectAll('colleague', { kubeconfig: read('/rke2-action/pr-old/kubeconfig') }, true))
+  test('reads no secret of a cluster that a person has created with other credentials', () =>
+    expectAll('colleague', { kubeconfig: read('/rke2-action/pr-old/kubeconfig') }, false))
 })
 
 test('both jobs, and the roles that they create, may use the account’s own key for disks', () => {

@@ -68,8 +68,8 @@ describe('in a cluster with a key, backups, volumes and load balancers', () => {
     expect(withKey).toEqual(expect.arrayContaining([`${OWN}/kubeconfig`, '/rke2-action-backups/key']))
   })
 
-  test('a pod is too far from the metadata service, but on a server with storage: ebs', () => {
-    expect(hops).toEqual({ 'other-server-1': 1, 'other-agent-1': 1, 'shop-server-1': 3, 'shop-agent-1': 1 })
+  test('a pod is too far from the metadata service, also with storage: ebs', () => {
+    expect(hops).toEqual({ 'other-server-1': 1, 'other-agent-1': 1, 'shop-server-1': 1, 'shop-agent-1': 1 })
   })
 
   test('an agent reads its token and registries, and writes nothing', () => {

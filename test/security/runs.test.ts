@@ -103,7 +103,9 @@ test('a role with the oldest policies runs what it ran, and plan warns about it'
   const released = gunzipSync(
     readFileSync(`test/fixtures/releases/${SHARED_TOKEN}-policies.json.gz`),
   ).toString()
-  const files = JSON.parse(released.replaceAll('BUCKET', 'acme'))
+  // The account has a stack, whose key every caller must be able to use.
+  const kms = JSON.parse(readFileSync('policies/kms.json', 'utf8'))
+  const files = { ...JSON.parse(released.replaceAll('BUCKET', 'acme')), kms }
   const roles = {
     deploy: ['deploy'],
     verify: ['verify'],
@@ -128,7 +130,10 @@ test('a role with the oldest policies runs what it ran, and plan warns about it'
     'up new --servers 1 --agents 1',
   )
   const plan = await ok('plan other --json')
-  expect([plan.outputs['obstacles'], plan.text.includes(UNBOUNDED)]).toEqual(['[]', true])
+  expect(JSON.parse(plan.outputs['obstacles'])).toEqual([
+    expect.stringContaining('RevokeSecurityGroupIngress'),
+  ])
+  expect(plan.text).toContain(UNBOUNDED)
   await runAs('verify', 'verify shop', 'verify new')
   await runAs(
     'all',

@@ -34,6 +34,7 @@ export function resolveStack(
       Object.keys(Resources).map((id) => [id, `arn:${partition}:iam::${account}:policy/${id}`]),
     ),
     ...Object.fromEntries(Object.keys(Parameters).map((name) => [name, String(Parameters[name].Default)])),
+    RepositoryId: '4711',
     ...parameters,
     'AWS::NoValue': NO_VALUE,
     'AWS::AccountId': account,

@@ -49,6 +49,7 @@ export const roles: readonly Permission[] = [
     'iam:DeleteInstanceProfile',
   ]),
   ...on(OWN_ROLE, remove, 'delete role and instance profile', ['iam:DeleteRolePolicy', 'iam:DeleteRole']),
+  ...anywhere(deploy, 'find the KMS key of the stack from setup', 'iam:ListRoles'),
   ...anywhere(sweep, 'find roles that a killed run has left', 'iam:ListRoles'),
   ...anywhere(sweep, 'find instance profiles without a cluster', 'iam:ListInstanceProfiles'),
   ...on(OWN_ROLE, sweep, 'find what blocks the deletion of a role', [

@@ -26,7 +26,7 @@ interface RunPlace extends ArnScope {
 
 // A run works without these actions, and reports that they are missing. The nodes' role has been read before the simulation.
 const OPTIONAL =
-  /^(pricing|servicequotas|ssmmessages):|^ssm:(\w+Session|CancelCommand)$|:(ModifyTargetGroup|(Describe|Modify)InstanceAttribute|Describe(LoadBalancerAttributes|Listeners)|\w+ProfileAssociations?)$|^iam:(Simulate|GetPolicy|GetAccountSummary|GetRole(Policy)?$)/
+  /^(pricing|servicequotas|ssmmessages):|^ssm:(\w+Session|CancelCommand)$|:(ModifyTargetGroup|(Describe|Modify)InstanceAttribute|Describe(LoadBalancerAttributes|Listeners)|\w+ProfileAssociations?)$|^iam:(Simulate|GetPolicy|GetAccountSummary|ListRoles|GetRole(Policy)?$)/
 
 // Only the user's own machines need these actions, and a plan covers only EC2.
 const OUTSIDE_EC2 = ['ssm:DeleteActivation', 'ssm:DeregisterManagedInstance']

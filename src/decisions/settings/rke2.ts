@@ -112,6 +112,7 @@ export const rke2Settings = {
       advice:
         'create a new cluster, or set it per namespace with kubectl label namespace NAME pod-security.kubernetes.io/enforce=baseline',
       fixed: true,
+      restricts: (next, old) => next !== 'privileged' && old !== 'restricted',
     },
     actions: [...SERVER_PHASES, 'local'],
   },
@@ -130,6 +131,7 @@ export const rke2Settings = {
       advice:
         'only applies to a new cluster. Change the StorageClass with kubectl, or use another cluster-name',
       fixed: true,
+      restricts: (_, old) => old === 'ebs',
     },
     actions: ['provision-nodes', 'bootstrap-first-server', 'local'],
     steps: ['bootstrap-first-server'],
@@ -138,7 +140,7 @@ export const rke2Settings = {
     schema: choice('none', 'aws').prefault('none'),
     description:
       '`none` or `aws`. With `aws`, each LoadBalancer Service gets a load balancer, which is deleted with the cluster. Only for a new cluster.',
-    onChange: NEW_CLUSTER,
+    onChange: { ...NEW_CLUSTER, restricts: (next) => next === 'none' },
     actions: ['provision-nodes', 'bootstrap-first-server', 'local'],
     steps: ['bootstrap-first-server'],
   },

@@ -9,6 +9,7 @@ import { hostPortsOf, nodePortOf } from './exposed-ports.ts'
 import { agentsBesideGroups } from './group-changes.ts'
 import { findEntry } from './inputs.ts'
 import { moveRke2Settings } from './move-rke2-settings.ts'
+import { secretFaults } from './secret-faults.ts'
 import { validateCombinations } from './setting-combinations.ts'
 import { allSettings, type InputError, type Settings, settings } from './settings.ts'
 import { type ChosenMachines, chosenMachines, defaultCounts } from './topology.ts'
@@ -86,6 +87,7 @@ export function validateSettings(
       ...config.faults,
       ...faults,
       ...agentsBesideGroups(moved),
+      ...secretFaults(moved),
       ...validateCombinations({ ...validIn(assumed), ...moved }),
     ],
     overridden: Object.keys(inFile).filter(

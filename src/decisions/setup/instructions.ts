@@ -1,17 +1,33 @@
 import { githubSweep } from './github-sweep.ts'
 import { issuerOf, PULL_REQUEST_PREFIX, type Repository, setupNames, setupTags } from './repository.ts'
+import { idKeyOf } from './trust.ts'
 
 /** A stack to deploy. What is undefined was not chosen, or is not known. */
 export interface Deployment extends Repository {
   readonly file: string
   readonly branch?: string | undefined
+  readonly repositoryId?: string | undefined
   readonly backupBucket?: string | undefined
   readonly region?: string | undefined
   readonly account?: { readonly account: string; readonly partition: string } | undefined
 }
 
-const chosenParameters = ({ branch, backupBucket }: Deployment) =>
-  Object.entries({ Branch: branch, BackupBucket: backupBucket }).filter(([, value]) => value)
+const chosenParameters = ({ branch, backupBucket, repositoryId }: Deployment) =>
+  Object.entries({ Branch: branch, BackupBucket: backupBucket, RepositoryId: repositoryId }).filter(
+    ([, value]) => value,
+  )
+
+/** A command that prints the repository's id. Undefined if that was given, or if AWS can't check it. */
+function idCommand(deployment: Deployment): string | undefined {
+  const { path, gitlab, repositoryId } = deployment
+  if (repositoryId || !idKeyOf(deployment)) return undefined
+  return gitlab ? `glab api projects/${encodeURIComponent(path)} | jq .id` : `gh api repos/${path} --jq .id`
+}
+
+export const describeIdLookup = (deployment: Deployment): string =>
+  idCommand(deployment)
+    ? ` It needs ${deployment.gitlab ? 'glab and jq' : 'gh'}, unless you give setup --repository-id.`
+    : ''
 
 /**
  * The command that creates or updates the stack. CloudFormation can't look for a provider, so the command asks IAM which stack it belongs
@@ -22,6 +38,8 @@ export function deployCommand(deployment: Deployment): string {
   // The calls to IAM need the region too, because it selects the partition.
   const inRegion = region ? ` --region ${region}` : ''
   const chosen = chosenParameters(deployment).map(([name, value]) => ` '${name}=${value}'`)
+  const lookup = idCommand(deployment)
+  if (lookup) chosen.push(` "RepositoryId=$(${lookup})"`)
   return [
     `aws cloudformation deploy --stack-name ${setupNames(deployment).stack}${inRegion} \\`,
     `  --template-file ${file} --capabilities CAPABILITY_NAMED_IAM \\`,
@@ -36,7 +54,10 @@ export function deployCommand(deployment: Deployment): string {
 export function terraformResource(deployment: Deployment): string {
   const { stack } = setupNames(deployment)
   const chosen = chosenParameters(deployment).map(([name, value]) => `${name} = "${value}"`)
+  const lookup = idCommand(deployment)
+  if (lookup) chosen.push('RepositoryId = "ID"')
   return [
+    ...(lookup ? [`# Replace ID with the output of: ${lookup}`] : []),
     `resource "aws_cloudformation_stack" "${stack}" {`,
     `  name          = "${stack}"`,
     `  template_body = file("${deployment.file}")`,

@@ -7,7 +7,7 @@ import {
   withinBudget,
 } from './budget-template.ts'
 import { commonPermissions, mainPermissions, managedPolicies } from './grants.ts'
-import { isSet, ref, withSubstitutions } from './intrinsics.ts'
+import { ref, withSubstitutions } from './intrinsics.ts'
 import { boundaryPolicy, inOurSpelling, withinBoundaries, withinPrefix } from './limits.ts'
 import { issuerOf, PULL_REQUEST_PREFIX, type Repository, setupNames, setupTags } from './repository.ts'
 import { AUDIENCES, idKeyOf, trustCondition } from './trust.ts'
@@ -44,12 +44,13 @@ const PARAMETERS = {
   ...BUDGET_PARAMETERS,
 }
 
+// Without a default, so that CloudFormation refuses a stack that trusts a name alone.
 const REPOSITORY_ID = {
   Type: 'String',
-  Default: '',
-  AllowedPattern: '[0-9]*',
-  Description:
-    'The id of the repository. With it, whoever takes over the name of the repository gets no role.',
+  AllowedPattern: '[0-9]+',
+  ConstraintDescription:
+    'must be the id of the repository: run rke2-action setup again with --repository-id, and deploy with the command that it prints',
+  Description: 'The id of the repository, so that whoever takes over its name gets no role.',
 }
 
 // The longest job on GitHub's runners. A job gets one hour unless it asks for more.
@@ -96,15 +97,12 @@ interface CiRole {
 
 function ciRole(repository: Repository, { name, branch, policies, boundary, limits, tags }: CiRole) {
   const existing = `${ROOT}:oidc-provider/${issuerOf(repository)}`
-  const trust = (id?: string) => ({
+  const trusted = {
     Effect: 'Allow',
     Principal: { Federated: { 'Fn::If': ['HasProvider', { Ref: 'Provider' }, existing] } },
     Action: 'sts:AssumeRoleWithWebIdentity',
-    Condition: trustCondition(repository, branch, id),
-  })
-  const trusted = idKeyOf(repository)
-    ? { 'Fn::If': ['HasRepositoryId', trust(ref('RepositoryId')), trust()] }
-    : trust()
+    Condition: trustCondition(repository, branch, ref('RepositoryId')),
+  }
   return {
     Type: 'AWS::IAM::Role',
     Properties: {
@@ -202,7 +200,6 @@ export function setupTemplate(repository: Repository): string {
       HasProvider: {
         'Fn::Or': [{ 'Fn::Equals': [owner, ''] }, { 'Fn::Equals': [owner, { Ref: 'AWS::StackName' }] }],
       },
-      ...(hasId && { HasRepositoryId: isSet('RepositoryId') }),
       ...BUDGET_CONDITIONS,
     },
     Resources: resourcesOf(repository),

@@ -5,13 +5,14 @@ import { describeBudget, describeUpdate } from '../../decisions/setup/budget-not
 import {
   type Deployment,
   deployCommand,
+  describeIdLookup,
   pullRequestWorkflow,
   sweepWorkflow,
   terraformResource,
 } from '../../decisions/setup/instructions.ts'
 import { type Repository, setupNames } from '../../decisions/setup/repository.ts'
 import { DEFAULT_BRANCH, setupTemplate, templateDescription } from '../../decisions/setup/template.ts'
-import { trustedSubjects } from '../../decisions/setup/trust.ts'
+import { idKeyOf, trustedSubjects } from '../../decisions/setup/trust.ts'
 import { awsClients } from '../../platform/aws/clients.ts'
 import { callerIdentity, type Identity } from '../../platform/aws/identity.ts'
 import { findUseWithoutBudget } from '../../platform/aws/pull-request-use.ts'
@@ -31,17 +32,8 @@ export async function runSetup(call: CommandCall): Promise<number> {
     ...call.values,
   })
   const { repository: path, gitlab, branch, 'backup-bucket': backupBucket, 'aws-region': region } = inputs
-  if (!gitlab && !/^[\w-]+\/[^/]+$/.test(path))
-    throw new UserError(`repository: ${path} is not a GitHub repository in the form OWNER/NAME`, {
-      code: 'invalid-repository',
-      hint: 'Leave out the host name. For a project on GitLab, add --gitlab gitlab.com.',
-    })
-  if (path.toLowerCase().startsWith(`${gitlab}/`) || path.includes('/-/'))
-    throw new UserError(`repository: ${path} is a URL, and not the path of a project`, {
-      code: 'invalid-repository',
-      hint: 'Leave out the host name, and anything from /-/ on.',
-    })
   const repository = { path, gitlab }
+  validateRepository(repository, inputs['repository-id'])
   const { stack } = setupNames(repository)
   const file = `${stack}.json`
   if (
@@ -55,7 +47,15 @@ export async function runSetup(call: CommandCall): Promise<number> {
   await writeTextFile(file, setupTemplate(repository))
 
   const account = region ? await findAccount(region) : undefined
-  const deployment = { ...repository, file, branch, backupBucket, region, account }
+  const deployment = {
+    ...repository,
+    file,
+    branch,
+    backupBucket,
+    region,
+    account,
+    repositoryId: inputs['repository-id'],
+  }
   // Not wrapped, because people paste it.
   if (call.output !== 'json') process.stdout.write(instructions(deployment))
   // The warning comes last, where the user sees it.
@@ -77,6 +77,25 @@ export async function runSetup(call: CommandCall): Promise<number> {
   }
   printRecord(call, 'result', { exitCode: exitCodes.done, outputs })
   return exitCodes.done
+}
+
+function validateRepository(repository: Repository, id: string | undefined): void {
+  const { path, gitlab } = repository
+  if (!gitlab && !/^[\w-]+\/[^/]+$/.test(path))
+    throw new UserError(`repository: ${path} is not a GitHub repository in the form OWNER/NAME`, {
+      code: 'invalid-repository',
+      hint: 'Leave out the host name. For a project on GitLab, add --gitlab gitlab.com.',
+    })
+  if (path.toLowerCase().startsWith(`${gitlab}/`) || path.includes('/-/'))
+    throw new UserError(`repository: ${path} is a URL, and not the path of a project`, {
+      code: 'invalid-repository',
+      hint: 'Leave out the host name, and anything from /-/ on.',
+    })
+  if (id && !idKeyOf(repository))
+    throw new UserError(`repository-id: AWS can’t check the id of a project on ${gitlab}`, {
+      code: 'invalid-repository',
+      hint: 'Remove it, and delete the stack before you rename or delete the project.',
+    })
 }
 
 const ACCOUNT_MS = 5000
@@ -113,7 +132,7 @@ function instructions(deployment: Deployment): string {
     `The roles trust jobs whose OIDC token has one of these subjects. AWS is case-sensitive, so check that ${gitlab ? 'GitLab' : 'GitHub'} spells the name exactly like this:`,
     subjects.map((subject) => `  ${subject}`).join('\n'),
     describeBudget(),
-    `1. Deploy the template as an administrator${account ? ` of the account ${account.account}` : ''}. The same command updates the stack.`,
+    `1. Deploy the template as an administrator${account ? ` of the account ${account.account}` : ''}. The same command updates the stack.${describeIdLookup(deployment)}`,
     deployCommand(deployment),
     `2. Save this as ${workflow.path}, and open a ${gitlab ? 'merge' : 'pull'} request.${gitlab ? '' : ' Then replace the comments with your own build and tests.'}`,
     workflow.text,

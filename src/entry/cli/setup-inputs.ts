@@ -17,6 +17,13 @@ export const setupInputs = {
   )
     .meta({ valueName: 'OWNER/NAME' })
     .describe('The repository that may use the roles, as OWNER/NAME. AWS is case-sensitive.'),
+  'repository-id': text(
+    /^\d{1,20}$/,
+    'must be a number: gh api repos/OWNER/NAME --jq .id, or the project ID on gitlab.com',
+  )
+    .optional()
+    .meta({ valueName: 'ID' })
+    .describe('The repository’s id, which the roles require. Default: the deploy command asks gh, or glab.'),
   branch: text(
     whole(BRANCH_PATTERN),
     'must be the name of a branch, such as master. The roles trust no tag, environment or remote',

@@ -9,7 +9,7 @@ import { assertSameCluster } from '../../phases/assert-same-cluster.ts'
 import { describeMissingCluster } from '../../phases/known-clusters.ts'
 import { allowRenewalOfCaller } from '../../platform/github/renew-credentials.ts'
 import { runOnEach } from '../../platform/nodes/collect-logs.ts'
-import { type NodeFile, readFileParts } from '../../platform/nodes/file-parts.ts'
+import { type NodeFile, readFileParts, withEncryptedPart } from '../../platform/nodes/file-parts.ts'
 import type { NodeAddress, Outcome } from '../../platform/nodes/node-runner.ts'
 import { unpack } from '../../platform/nodes/node-text.ts'
 import { runTogether } from '../../platform/nodes/run-together.ts'
@@ -132,7 +132,8 @@ async function runAndCopy(
   ])
   const deadline = clock.now() + Math.max(COPY_SECONDS, request.timeoutSeconds) * 1000
   const files = await readFileParts(
-    async (part, some) => (part ? await runOnEach(runner, execCommand(request, part), some) : ended),
+    async (part, some) =>
+      part ? await runOnEach(runner, withEncryptedPart(execCommand(request, part)), some) : ended,
     nodes,
     () => signal.aborted || clock.now() > deadline,
   )
@@ -152,7 +153,7 @@ function awaitEnd(context: Context<ClusterRef>, request: CommandRequest, nodes: 
     withinSeconds: request.timeoutSeconds + GRACE_SECONDS,
     next: '',
     probe: async (secondsLeft) => {
-      const outcomes = await runOnEach(context.runner, execCommand(request, 0), open)
+      const outcomes = await runOnEach(context.runner, withEncryptedPart(execCommand(request, 0)), open)
       context.signal.throwIfAborted()
       const isRunning = (outcome: FirstPart) => outcome.ok && !outcome.answer.parts
       ended.push(...outcomes.filter((outcome) => !isRunning(outcome)))

@@ -174,7 +174,7 @@ export async function renewLostCredentials(
   { log }: Pick<ActionIo, 'log'>,
   env: NodeJS.ProcessEnv = process.env,
 ): Promise<void> {
-  if (!role || !mayRenew(env)) return
+  if (!role || !mayRenew(env, role)) return
   const fault = await callerIdentity(awsClients(awsRegion).sts).then(() => undefined, credentialFault)
   // They may also expire during the deletion.
   allowRenewal(role, awsRegion, { env, log })

@@ -13,7 +13,7 @@ import type { SimulatedRequest } from '../../decisions/permissions/simulation.ts
 import { volumeRequests } from '../../decisions/permissions/volume-policy.ts'
 import { awsCode } from '../../platform/aws/errors.ts'
 import { canFallBack, describeFailedCall, warnOfFallback } from '../../platform/aws/fallback.ts'
-import { findSetup } from '../../platform/aws/find-setup.ts'
+import { findSetup, findSetupKey } from '../../platform/aws/find-setup.ts'
 import { policyDocument, roleInProfile } from '../../platform/aws/roles.ts'
 import { type PolicyDecision, simulateBoundary, simulatePrincipal } from '../../platform/aws/simulate.ts'
 import { compact } from '../../runtime/compact.ts'
@@ -135,11 +135,14 @@ async function evaluateNodeRights(
   const [registration, parameters, ...channels] = await Promise.all(
     [registrationRequest, parameterRequest(place), ...channelRequests].map(simulate),
   )
+  // The policy of the user's own key may allow the user's own role. That of a stack's key leaves it to IAM.
+  const needsKeyInRole =
+    spec.kmsKey && (!spec.instanceProfile || spec.kmsKey === (await findSetupKey(aws, await findSetup(aws))))
   const ofControllers = await Promise.all(
     [
       ...(spec.storage === 'ebs' ? volumeRequests(place) : []),
       ...(spec.cloudProvider === 'aws' ? balancerRequests(place) : []),
-      ...(spec.kmsKey && !spec.instanceProfile ? [keyRequest(place, spec.kmsKey)] : []),
+      ...(spec.kmsKey && needsKeyInRole ? [keyRequest(place, spec.kmsKey)] : []),
     ].map(simulate),
   )
   const channel = channels.find(({ denied }) => !denied.length) ?? channels[0]

@@ -28,7 +28,7 @@ export function credentialHint(fault: CredentialFault, env: NodeJS.ProcessEnv): 
     ? 'Run aws-actions/configure-aws-credentials again just before this step.'
     : `Get new credentials. ${loginHint(env)}`
   if (fault === 'expired')
-    return `The AWS credentials have expired. ${again} Role credentials last an hour by default${isGithub ? ' (role-duration-seconds)' : ''}.`
+    return `The AWS credentials have expired. ${again} Role credentials last an hour by default${isGithub ? ' (role-duration-seconds). If the job has no session policy, set RKE2_ACTION_RENEW_CREDENTIALS: true in its env to have them renewed' : ''}.`
   return `The AWS credentials are not valid. ${again} The same error occurs if aws-region is not enabled for the account.`
 }
 

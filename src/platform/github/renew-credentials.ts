@@ -1,5 +1,6 @@
 import * as z from 'zod'
 import { policySource } from '../../decisions/permissions/simulation.ts'
+import { setupRoleIn } from '../../decisions/setup/repository.ts'
 import { firstLineOf, messageOf, UserError } from '../../runtime/errors.ts'
 import { fetchWithRetry } from '../../runtime/http-request.ts'
 import type { Log } from '../../runtime/log.ts'
@@ -22,18 +23,22 @@ export function jobRoleOf({ arn, partition }: Identity): JobRole | undefined {
   return { roleArn, sessionName: arn.split('/').at(-1) ?? '', audience }
 }
 
-/** Set to `false`, it turns renewal off. */
 const RENEWAL_VARIABLE = 'RKE2_ACTION_RENEW_CREDENTIALS'
 
 /** Whether the job has `id-token: write`. */
 export const hasIdentityToken = (env: NodeJS.ProcessEnv) =>
   Boolean(env['ACTIONS_ID_TOKEN_REQUEST_URL'] && env['ACTIONS_ID_TOKEN_REQUEST_TOKEN'])
 
-/** Any value but `true` turns renewal off, so that a typing error can't widen the job's rights. A local cloud has keys of its own. */
-export const mayRenew = (env: NodeJS.ProcessEnv): boolean =>
-  hasIdentityToken(env) &&
-  (env[RENEWAL_VARIABLE] || 'true').toLowerCase() === 'true' &&
-  !currentAccount().endpoint
+/**
+ * AWS doesn't tell which session policy a job has, so renewed credentials lack it. By default only the roles of `setup` are assumed again, which
+ * carry their limits themselves. Any value but `true` turns renewal off, so that a typing error can't widen the job's rights.
+ */
+export function mayRenew(env: NodeJS.ProcessEnv, { roleArn }: JobRole): boolean {
+  const isOfSetup = setupRoleIn(`${roleArn.replace(':role/', ':assumed-role/')}/`) !== undefined
+  const isAllowed = (env[RENEWAL_VARIABLE] || String(isOfSetup)).toLowerCase() === 'true'
+  // A local cloud has keys of its own.
+  return isAllowed && hasIdentityToken(env) && !currentAccount().endpoint
+}
 
 interface RenewalOptions {
   readonly env: NodeJS.ProcessEnv
@@ -71,10 +76,10 @@ export async function allowRenewalOfCaller(
   options: RenewalOptions,
 ): Promise<void> {
   const { env, log } = options
-  if (!mayRenew(env) || !env['AWS_SESSION_TOKEN'] || env['AWS_PROFILE']) return
+  if (!hasIdentityToken(env) || !env['AWS_SESSION_TOKEN'] || env['AWS_PROFILE']) return
   try {
     const role = jobRoleOf(await callerIdentity(sts))
-    if (role) allowRenewal(role, region, options)
+    if (role && mayRenew(env, role)) allowRenewal(role, region, options)
   } catch (error) {
     log.warning(`the credentials will not be renewed, because their role is unknown: ${firstLineOf(error)}`)
   }

@@ -4,7 +4,7 @@ import * as z from 'zod'
 import type { Clock } from '../../runtime/clock.ts'
 import { firstLineOf } from '../../runtime/errors.ts'
 import { runOnEach } from './collect-logs.ts'
-import { type NodeFile, packScript, readFileParts } from './file-parts.ts'
+import { type NodeFile, packScript, readFileParts, withEncryptedPart } from './file-parts.ts'
 import type { NodeAddress, NodeRunner } from './node-runner.ts'
 import { parseNodeJson, unpack } from './node-text.ts'
 import { REDACT_IN_PYTHON, SECRET_PATTERNS } from './redact-secrets.ts'
@@ -61,7 +61,11 @@ async function collectFiles(
   const body = [REDACT_IN_PYTHON, packFilesPython, program].join('\n')
   const first = { settings: { SECRETS: SECRET_PATTERNS }, timeoutSeconds: 150 }
   const run = (part: number, some: readonly NodeAddress[]) =>
-    runOnEach(runner, packScript(id, part, { name, body, ...(part ? { timeoutSeconds: 30 } : first) }), some)
+    runOnEach(
+      runner,
+      withEncryptedPart(packScript(id, part, { name, body, ...(part ? { timeoutSeconds: 30 } : first) })),
+      some,
+    )
   return (await readFileParts(run, nodes, () => signal.aborted || clock.now() > deadline)).map(unpackFiles)
 }
 

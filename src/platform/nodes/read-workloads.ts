@@ -4,7 +4,7 @@ import { anySignal } from '../../runtime/any-signal.ts'
 import { type Clock, systemClock } from '../../runtime/clock.ts'
 import { UserError } from '../../runtime/errors.ts'
 import { compressPython } from './define-script.ts'
-import { packScript, readFileParts } from './file-parts.ts'
+import { packScript, readFileParts, withEncryptedPart } from './file-parts.ts'
 import type { NodeAddress, NodeRunner } from './node-runner.ts'
 import { unpack } from './node-text.ts'
 import { RECORDING_SERVERS } from './recorder-scripts.ts'
@@ -69,7 +69,11 @@ export async function readWorkloads(
   const answers: Snapshot[] = []
   const attempts = servers.slice(0, RECORDING_SERVERS).map(async (server) => {
     const run = (part: number) =>
-      runner.run(workloadsScript(query, id, part), [server], anySignal(signal, answered.signal))
+      runner.run(
+        withEncryptedPart(workloadsScript(query, id, part)),
+        [server],
+        anySignal(signal, answered.signal),
+      )
     const [file] = await readFileParts(run, [server])
     if (!file || file.fault) throw new UserError(`${server.name}: ${file?.fault}`, { code: 'node-failed' })
     const { data } = snapshotSchema.safeParse(JSON.parse(unpack(file.packed, 128).toString()))

@@ -119,7 +119,7 @@ test('a run adds to lists, and reports what it does not remove', () => {
   expect(ask({ expose: [80, 443, 8080], 'server-instance-type': 'm7g.large, m6g.large, t4g.large' })).toEqual(
     [],
   )
-  expect(ask({ expose: [443], tags: ['team=shop'] })).toEqual(['expose', 'tags'])
+  expect(ask({ expose: [443], tags: ['team=shop'] })).toEqual(['tags'])
 })
 
 test('another topology is reported for a cluster with machines, and free to choose before', () => {
@@ -215,16 +215,12 @@ test('a change names the keys that a group or a nested value loses', () => {
   ])
 })
 
-test('what a run can’t take away is reported: a tag, endpoints, and ranges that reached exposed ports by default', () => {
+test('what a run can’t take away is reported: a tag and endpoints', () => {
   expect(again(CLOUD, { tags: [] }).unapplied).toEqual(['tags'])
   expect(again({ 'create-endpoints': true }, { 'create-endpoints': false }).unapplied).toEqual([
     'create-endpoints',
   ])
   expect(again({}, { 'create-endpoints': true }).unapplied).toEqual([])
-  const open = { 'allowed-cidrs': ['0.0.0.0/0'] }
-  const narrow = { expose: [443], 'expose-cidrs': ['203.0.113.0/24'] }
-  expect(again({ ...open, expose: [443] }, narrow).unapplied).toEqual(['expose-cidrs'])
-  expect(again(open, narrow).unapplied).toEqual([])
 })
 
 test('a group with a script keeps the null that stops a release which would replace the group', () => {

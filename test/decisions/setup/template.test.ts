@@ -3,9 +3,11 @@ import { expect, test } from '@jest/globals'
 import { holds } from '../../../local-cloud/src/simulated-aws/world/policy-condition.ts'
 import { permissions } from '../../../src/decisions/permissions/all-permissions.ts'
 import { commonPermissions } from '../../../src/decisions/setup/grants.ts'
+import { deployCommand } from '../../../src/decisions/setup/instructions.ts'
 import { withinPrefix } from '../../../src/decisions/setup/limits.ts'
 import { setupNames } from '../../../src/decisions/setup/repository.ts'
 import { setupTemplate } from '../../../src/decisions/setup/template.ts'
+import { idKeyOf } from '../../../src/decisions/setup/trust.ts'
 import { resolveStack, SHOP } from '../../security/stack.ts'
 
 const PLACE = { account: '123456789012', region: 'eu-west-1' }
@@ -56,6 +58,7 @@ function rolesFor(
   { repository = SHOP, parameters = {}, aud = 'sts.amazonaws.com', claims = {} } = {},
 ): string {
   const stack = resolveStack(PLACE, parameters, repository)
+  const ids = { [idKeyOf(repository) ?? '']: ['4711'] }
   const issuer = repository.gitlab ?? 'token.actions.githubusercontent.com'
   return ['MainRole', 'PullRequestRole']
     .filter((id) => {
@@ -63,7 +66,7 @@ function rolesFor(
       const lists = JSON.parse(JSON.stringify(Condition), (key, value) =>
         key.includes(':') ? [value].flat() : value,
       )
-      return holds(lists, { [`${issuer}:sub`]: [sub], [`${issuer}:aud`]: [aud], ...claims })
+      return holds(lists, { [`${issuer}:sub`]: [sub], [`${issuer}:aud`]: [aud], ...ids, ...claims })
     })
     .join()
 }
@@ -118,6 +121,19 @@ test.each([
   const hasRole = (id: string) =>
     rolesFor(sub, { repository, parameters: { RepositoryId: '42' }, claims: { [key]: [id] } }) !== ''
   expect(['42', '43'].map(hasRole)).toEqual([true, false])
+})
+
+test('no stack can be deployed without the repository’s id', () => {
+  const { RepositoryId } = JSON.parse(setupTemplate(SHOP)).Parameters
+  expect(RepositoryId).not.toHaveProperty('Default')
+  expect('').not.toMatch(new RegExp(`^${RepositoryId.AllowedPattern}$`))
+})
+
+test.each([
+  [undefined, '"RepositoryId=$(gh api repos/acme/shop --jq .id)"'],
+  ['42', "'RepositoryId=42'"],
+])('the deploy command passes the id: %s', (repositoryId, expected) => {
+  expect(deployCommand({ ...SHOP, file: 'stack.json', repositoryId })).toContain(expected)
 })
 
 test.each([

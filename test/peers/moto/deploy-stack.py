@@ -126,6 +126,7 @@ def managed_policy(name: str) -> Any:
 
 
 def deploy(call: Any, **parameters: str) -> dict[str, Any]:
+    parameters['RepositoryId'] = '4711'
     call(
         StackName='shop',
         TemplateBody=template,

@@ -5,7 +5,7 @@ import { useAccount } from '../../../src/platform/aws/account.ts'
 import { saveEnv } from '../../save-env.mjs'
 
 const WHO =
-  '<Arn>arn:aws:sts::123456789012:assumed-role/ci/GitHubActions</Arn><Account>123456789012</Account>'
+  '<Arn>arn:aws:sts::123456789012:assumed-role/ROLE/GitHubActions</Arn><Account>123456789012</Account>'
 const NEW =
   '<Credentials><AccessKeyId>ASIANEW</AccessKeyId><SecretAccessKey>new</SecretAccessKey><SessionToken>new token</SessionToken><Expiration>2036-01-01T00:00:00Z</Expiration></Credentials>'
 const answers = { GetCallerIdentity: WHO, AssumeRoleWithWebIdentity: NEW }
@@ -16,7 +16,7 @@ const EXPIRED =
 export async function serveJobRole() {
   const restoreEnv = saveEnv()
   const requests = []
-  const state = { tokenStatus: 200, expired: false }
+  const state = { tokenStatus: 200, expired: false, role: 'ci' }
   const server = createServer(async (request, response) => {
     if (request.method === 'GET') {
       requests.push(`${request.url} ${request.headers.authorization}`)
@@ -29,7 +29,7 @@ export async function serveJobRole() {
     )
     const isOld = request.headers['x-amz-security-token'] === 'old token'
     if (state.expired && isOld) return response.writeHead(403).end(EXPIRED)
-    const result = `<${action}Result>${answers[action]}</${action}Result>`
+    const result = `<${action}Result>${answers[action].replace('ROLE', state.role)}</${action}Result>`
     response.end(
       `<${action}Response xmlns="https://sts.amazonaws.com/doc/2011-06-15/">${result}</${action}Response>`,
     )
@@ -41,6 +41,7 @@ export async function serveJobRole() {
     AWS_ACCESS_KEY_ID: 'ASIAOLD',
     AWS_SECRET_ACCESS_KEY: 'old',
     AWS_SESSION_TOKEN: 'old token',
+    RKE2_ACTION_RENEW_CREDENTIALS: 'true',
     ACTIONS_ID_TOKEN_REQUEST_TOKEN: 'bearer',
     ACTIONS_ID_TOKEN_REQUEST_URL: `${endpoint}/token?api-version=2`,
   })

@@ -9,6 +9,7 @@ import { createWorld, type WorldOptions } from '../../../local-cloud/src/simulat
 import type { Clock } from '../../../src/runtime/clock.ts'
 import type { DirectCloud } from '../direct-calls.ts'
 import { allScripts } from '../nodes/all-scripts.ts'
+import { withEncryptedPart } from '../nodes/encrypt-part.ts'
 import { converge } from '../nodes/kubernetes.ts'
 import type { Fleet } from '../nodes/machine.ts'
 import { AGENT_CRASH, type OnMachine, type Scripts, scriptFailure } from '../nodes/script.ts'
@@ -124,7 +125,7 @@ export function openAccount(clock: Clock, { hasTimers = true, ...options }: Acco
         writeParameter: (...given) => writeParameter(instanceId, ...given),
       })
       convergeAfter(name)
-      return { exitCode: 0, stdout: outputOf(answer) }
+      return { exitCode: 0, stdout: outputOf(withEncryptedPart(answer, settings['PART_KEY'])) }
     } catch (error) {
       if (error === AGENT_CRASH) throw error
       if (!error.exitCode) errors.push(error)

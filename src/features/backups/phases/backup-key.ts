@@ -5,6 +5,7 @@ import { NotListedError, retryUntilVisible } from '../../../context/retry-until-
 import { askServers } from '../../../context/running-versions.ts'
 import { awsClients } from '../../../platform/aws/clients.ts'
 import { ignoreErrors } from '../../../platform/aws/errors.ts'
+import { findSetup, findSetupKey } from '../../../platform/aws/find-setup.ts'
 import { ensureSecret, listParameters, readSecret } from '../../../platform/aws/parameters.ts'
 import { findRecords } from '../../../platform/nodes/repair-scripts.ts'
 import type { BackupRecord } from '../decisions/backup-record.ts'
@@ -29,9 +30,9 @@ export const ensureKey = (context: Context): Promise<string> =>
     if (key) return key
     const description = 'Decrypts the tokens in backups of rke2-action. Without it they cannot be restored.'
     const value = randomBytes(32).toString('hex')
-    if (
-      !(await ensureSecret(aws.ssm, { name: BACKUP_KEY, value, description, tags: {}, kmsKey: spec.kmsKey }))
-    )
+    // A cluster that is older than the stack has no key, but all later ones share this parameter.
+    const kmsKey = spec.kmsKey ?? (await findSetupKey(aws, await findSetup(aws)))
+    if (!(await ensureSecret(aws.ssm, { name: BACKUP_KEY, value, description, tags: {}, kmsKey })))
       throw new NotListedError()
     log.notice(
       `created the parameter ${BACKUP_KEY}, which a restore needs. It is not deleted with the cluster. Keep a copy outside this account`,

@@ -1,0 +1,75 @@
+import { isObject } from './yaml-object.ts'
+
+/** A secret in a setting. It never has the value, which a message would publish. */
+export interface FoundSecret {
+  readonly path: readonly string[]
+  /** Such as `a private key`. */
+  readonly kind: string
+}
+
+// Not `secret` or `secretKey`, which mostly name a Kubernetes Secret and one of its entries.
+const NAME =
+  '(?:passw(?:or)?d|passphrase|token|(?:api|auth|private|licen[cs]e|secret[-_]?access)[-_]?key|client[-_]?secret)'
+const SECRET_NAME = new RegExp(`${NAME}$`, 'i')
+const VALUE = String.raw`["']?([^\s"']+)`
+
+const SHAPES: readonly (readonly [kind: string, pattern: RegExp])[] = [
+  ['a private key', /-----BEGIN [A-Z ]*PRIVATE KEY-----(?:\s|\\n)*(?:[\w+/]{16}|Proc-Type)/],
+  ['a URL with a password', /\w:\/\/[^\s/@:]*:[^\s/@$`{]+@|https?:\/\/[^\s/@:$`{]+@/],
+  ['a URL with a signature or token', /[?&](?:X-Amz-Signature|sig|(?:\w+_)?token)=[\w%]/i],
+  ['an AWS access key', /\b(?:AKIA|ASIA)[A-Z0-9]{16}\b/],
+  [
+    'a token',
+    /\b(?:gh[pousr]_|github_pat_|glpat-|tskey-[a-z]+-)[\w-]{16}|\bK10[0-9a-f]{64}::|\beyJ[\w-]+\.eyJ[\w-]+\./,
+  ],
+]
+
+/** How scripts, flags and the files in a ConfigMap give a secret. The group is its value. */
+const ASSIGNMENTS = [
+  `${NAME}=${VALUE}`,
+  String.raw`\s--(?:[a-z-]*-)?(?:password|token) +${VALUE}`,
+  String.raw`^[ \t]*[\w.-]*${NAME}: +${VALUE}["']?$`,
+  `authorization: *(?:bearer|basic) +${VALUE}`,
+  String.raw`\bcurl .*(?:-u|--user) +["']?[^\s:]+:${VALUE}`,
+].map((source) => new RegExp(source, 'gim'))
+
+/** Whether a value is itself the secret, and no switch, variable, template, call or path. */
+const isLiteral = (value: string) => !/^(|true|false|yes|no|none|null|[01])$|^[-/<%]|[$`(]|\{\{/i.test(value)
+
+// Charts take certificates and their keys in base64, which then begin like this.
+const ENCODED_PEM = /LS0tLS1CRUdJTi[\w+/]+/g
+
+function findKind(text: string): string | undefined {
+  const decoded = [...text.matchAll(ENCODED_PEM)].map(([encoded]) =>
+    Buffer.from(encoded, 'base64').toString(),
+  )
+  const [kind] = SHAPES.find(([, pattern]) => [text, ...decoded].some((one) => pattern.test(one))) ?? []
+  const assigned = ASSIGNMENTS.flatMap((pattern) => [...text.matchAll(pattern)])
+  return kind ?? (assigned.some(([, value = '']) => isLiteral(value)) ? 'a password or token' : undefined)
+}
+
+/** `tls.ca.key` and the like. The `key` of `caBundle` names an entry of a ConfigMap. */
+const isTlsKey = (path: readonly string[]) =>
+  path.at(-1) === 'key' &&
+  ['tls', 'ca', 'server', 'client', 'admin', 'remote'].includes(path.at(-2) ?? '') &&
+  path.includes('tls')
+
+function isSecretName(path: readonly string[]): boolean {
+  const name = path.at(-1) ?? ''
+  return isTlsKey(path) || (SECRET_NAME.test(name) && !name.startsWith('existing'))
+}
+
+/** The secrets in a value, as far as their names or shapes show them. */
+export function findSecrets(value: unknown, path: readonly string[] = []): FoundSecret[] {
+  if (Array.isArray(value)) return value.flatMap((item) => findSecrets(item, path))
+  if (isObject(value)) {
+    const { name, value: ofVariable, ...rest } = value
+    // An environment variable is named by a field.
+    const entries = typeof name === 'string' && 'value' in value ? { ...rest, [name]: ofVariable } : value
+    return Object.entries(entries).flatMap(([key, item]) => findSecrets(item, [...path, key]))
+  }
+  if (typeof value !== 'string' && typeof value !== 'number') return []
+  const isNamed = isSecretName(path) && isLiteral(String(value))
+  const kind = findKind(String(value)) ?? (isNamed ? 'a secret' : undefined)
+  return kind ? [{ path, kind }] : []
+}

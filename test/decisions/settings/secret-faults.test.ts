@@ -1,0 +1,84 @@
+import { expect, test } from '@jest/globals'
+import { parseStored } from '../../../src/decisions/settings/kept-settings.ts'
+import { clusterSpec } from '../../../src/decisions/settings/spec.ts'
+
+const SECRET = 'hunter2hunter2hunter2'
+const pem = (kind: string) => `-----BEGIN ${kind}-----\n${SECRET}\n-----END ${kind}-----\n`
+const base64 = (text: string) => Buffer.from(text).toString('base64')
+const object = (kind: string, rest: object) => ({
+  manifests: JSON.stringify({ apiVersion: 'v1', kind, metadata: { name: 'shop' }, ...rest }),
+})
+const withVariable = (variable: object) => object('Pod', { spec: { containers: [{ env: [variable] }] } })
+
+function messagesFor(config: object): string {
+  const read = clusterSpec({ 'cluster-name': 'shop' }, JSON.stringify(config))
+  return 'faults' in read ? read.faults.map(({ input, message }) => `${input}: ${message}`).join('\n') : ''
+}
+
+test.each([
+  [
+    'cilium-values: tls.ca.key has a private key',
+    { 'cilium-values': { tls: { ca: { key: base64(pem('EC PRIVATE KEY')) } } } },
+  ],
+  [
+    'hubble.tls.server.key has a secret',
+    { 'cilium-values': { hubble: { tls: { server: { key: SECRET } } } } },
+  ],
+  ['azure.clientSecret has a secret', { 'cilium-values': { azure: { clientSecret: SECRET } } }],
+  [
+    'etcd-s3-proxy has a URL with a password',
+    { 'rke2-config': { 'etcd-s3-proxy': `http://ci:${SECRET}@proxy` } },
+  ],
+  [
+    'etcd-extra-env has a password',
+    { 'rke2-config': { 'etcd-extra-env': [`AWS_SECRET_ACCESS_KEY=${SECRET}`] } },
+  ],
+  ['artifact-url: has a URL with a password', { 'artifact-url': `https://ci:${SECRET}@mirror.example` }],
+  ['channel-url: has a URL with a signature', { 'channel-url': `https://mirror.example/?sig=${SECRET}` }],
+  ['node-setup: has a password', { 'node-setup': `docker login --password ${SECRET} ghcr.io` }],
+  [
+    'node-groups: node-setup has',
+    { 'node-groups': [{ name: 'db', count: 1, 'node-setup': `export API_TOKEN=${SECRET}` }] },
+  ],
+  ['Pod/shop.spec.containers.env.DB_PASSWORD has', withVariable({ name: 'DB_PASSWORD', value: SECRET })],
+  [
+    'valuesContent.auth.password has',
+    object('HelmChart', { spec: { valuesContent: `auth: {password: ${SECRET}}` } }),
+  ],
+  [
+    'ConfigMap/shop.data.app.yaml has',
+    object('ConfigMap', { data: { 'app.yaml': `db:\n  password: ${SECRET}\n` } }),
+  ],
+])('a secret is refused, and not repeated: %s', (expected, config) => {
+  const messages = messagesFor(config)
+  expect(messages).toContain(expected)
+  expect(messages).not.toContain(SECRET)
+})
+
+test.each([
+  { registries: { configs: { 'ghcr.io': { auth: { username: 'ci', password: SECRET } } } } },
+  { 'cilium-values': { tls: { ca: { cert: base64(pem('CERTIFICATE')) }, caBundle: { key: 'ca.crt' } } } },
+  { 'cilium-values': { hubble: { tls: { server: { existingSecret: 'hubble' } } } } },
+  {
+    'rke2-config': {
+      'kube-apiserver-arg': ['token-auth-file=/etc/tokens', 'service-account-extend-token-expiration=false'],
+    },
+  },
+  {
+    'node-setup':
+      'TOKEN=$(cat /etc/key)\ncurl -H "Authorization: Bearer $TOKEN" "https://ci:$TOKEN@example.com"',
+  },
+  { 'node-setup': 'git clone ssh://git@example.com/shop\necho "token: missing here"' },
+  withVariable({ name: 'DB_PASSWORD', valueFrom: { secretKeyRef: { name: 'db', key: 'password' } } }),
+  object('Pod', { spec: { automountServiceAccountToken: false, image: 'oci://ghcr.io/shop@sha256:00' } }),
+  object('HelmChart', {
+    spec: { valuesContent: 'auth: {password: "", existingSecret: db, secretKey: password}' },
+  }),
+])('what only refers to a secret is accepted: %j', (config) => {
+  expect(messagesFor(config)).toBe('')
+})
+
+test('a secret that a cluster has already stored still opens', () => {
+  const stored = { 'artifact-url': `https://ci:${SECRET}@mirror.example` }
+  expect(parseStored(JSON.stringify(stored)).settings).toEqual(stored)
+})

@@ -1,0 +1,32 @@
+import { expect, test } from '@jest/globals'
+import { ONE, start } from '../operations/running.ts'
+import { createRole, deployStack, keyOf } from './stack.ts'
+import { withStack } from './with-stack.ts'
+
+const UP = `up shop ${ONE} --ttl 4h --checks api`
+
+test.each(['token', 'agent-token', 'kubeconfig'])(
+  'a person’s cluster has the stack’s key for its %s',
+  async (name) => {
+    const { ok, world } = await withStack()
+    await ok(UP)
+    expect(world.parameters.get(`/rke2-action/shop/${name}`)?.keyId).toBe(keyOf(world))
+  },
+)
+
+test('the key of backups gets it, even from a cluster that is older than the stack', async () => {
+  const { ok, world, call } = await start()
+  await ok(UP)
+  await deployStack((operation, input) => call('iam', operation, input), world)
+  await ok('backup shop --backup-to s3://acme')
+  expect(world.parameters.get('/rke2-action-backups/key')?.keyId).toBe(keyOf(world))
+})
+
+test('an instance profile that can’t use the key is refused before anything is created', async () => {
+  const { iam, refused } = await withStack()
+  const policy = { Statement: { Effect: 'Allow', NotAction: 'kms:*', Resource: '*' } }
+  await createRole(iam, 'ours', [policy])
+  await iam('CreateInstanceProfile', { InstanceProfileName: 'ours' })
+  await iam('AddRoleToInstanceProfile', { InstanceProfileName: 'ours', RoleName: 'ours' })
+  await refused(`${UP} --instance-profile ours`, 'node-role-insufficient', 'node-kms.json')
+})
