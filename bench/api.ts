@@ -33,6 +33,7 @@ export async function measureApi(dist: string, { megabytes, watchMinutes, server
     const job = await startJob(dist, cloud, {
       ...cloud.inputs,
       'cluster-name': 'bench',
+      ttl: '4h',
       servers,
       agents: servers > 1 ? 1 : 0,
       wireguard: 'false',

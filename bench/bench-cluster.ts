@@ -40,6 +40,6 @@ export const withCluster = <T>(
   work: (verify: BenchCluster['verify']) => Promise<T>,
 ): Promise<T> =>
   onCloud(dist, flags, async ({ act, verify }, { inputs }) => {
-    await act('cluster', { ...inputs, servers: 3, agents, checks: 'etcd' })
+    await act('cluster', { ...inputs, ttl: '4h', servers: 3, agents, checks: 'etcd' })
     return work(verify)
   })

@@ -105,7 +105,7 @@ async function onCluster<Result>(
 
   try {
     const source = `--rke2-version ${OLD} --artifact-url ${cloud.endpoint}/rke2`
-    await run(`up bench --agents ${agents} --cluster-cidr 10.32.0.0/13 ${source} ${CHECKS}`)
+    await run(`up bench --ttl 4h --agents ${agents} --cluster-cidr 10.32.0.0/13 ${source} ${CHECKS}`)
     for (const datastore of Object.values(cloud.fleet.datastores)) datastore.workloads = workloadsOn(agents)
     return await work(run, archive)
   } finally {

@@ -34,6 +34,7 @@ export async function measureLoad(dist: string, { rke2, megabytes, large, nodes,
   return await onCloud(dist, rke2 ? ['--rke2', rke2] : [], async ({ act }, cloud) => {
     await act('cluster', {
       ...cloud.inputs,
+      ttl: '4h',
       servers: 1,
       agents: nodes - 1,
       balancer: 'none',

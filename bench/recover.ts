@@ -36,7 +36,14 @@ const detach = (cloud: BenchCloud, server: string, command: string) =>
 /** Runs `work` with three servers that have this many ConfigMaps. */
 export const withFilledCluster = (dist: string, objects: number, work: (cluster: Filled) => Promise<void>) =>
   onCloud(dist, [], async ({ act }, cloud) => {
-    await act('cluster', { ...cloud.inputs, servers: 3, agents: 0, checks: 'etcd', 'api-access': 'none' })
+    await act('cluster', {
+      ...cloud.inputs,
+      ttl: '4h',
+      servers: 3,
+      agents: 0,
+      checks: 'etcd',
+      'api-access': 'none',
+    })
     const hash = await on(cloud, SERVERS[0], `${CLIENT} fill ${objects}`, `${CLIENT} hash`)
     await work({ cloud, file: join(dist, 'recover/index.js'), objects, hash })
   })

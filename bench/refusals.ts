@@ -116,7 +116,7 @@ async function upAndDown(dist: string, fault: { name: string }, images: string):
     startAction(join(dist, action, 'index.js'), cloud, { 'cluster-name': 'bench', ...inputs }).ended
   try {
     const inputs = { servers: 1, agents: 0, checks: 'etcd,api,balancer', 'api-access': 'none', images }
-    const { code, lines } = await run('cluster', { ...cloud.inputs, ...inputs })
+    const { code, lines } = await run('cluster', { ...cloud.inputs, ttl: '4h', ...inputs })
     await fetch(`${cloud.endpoint}/_local-cloud/faults`, { method: 'DELETE' })
     await run('teardown')
     const left = formatResources(await cloud.listResources())

@@ -39,7 +39,7 @@ export async function createSite(dist: string, cloud: BenchCloud, objects: numbe
   const env = { AWS_ACCESS_KEY_ID: cloud.accessKeyId, AWS_SECRET_ACCESS_KEY: cloud.secretAccessKey }
   const onServer = (name: string, script: string) => onNode({ ...cloud, env }, `${name}-server-1`, script)
   const bucket = await createBucket(cloud, 'acme')
-  await run('cluster', 'prod', ONE_SERVER)
+  await run('cluster', 'prod', { ...ONE_SERVER, ttl: '4h' })
   await onServer('prod', createObjects(objects))
   const { seconds } = await run('backup', 'prod', { 'backup-to': 's3://acme', 'backup-keep': 1 })
   return { cloud, bucket, run, start, onServer, backupSeconds: seconds }

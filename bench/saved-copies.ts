@@ -25,7 +25,7 @@ export async function measureCopies(dist: string, runs: number) {
   const end = (job: Job) => open.delete(job) && job.end()
   const copy = (name: string) => start(name, { from: 'shop', 'wait-for': 'nodes', teardown: 'always' })
   try {
-    const first = await start('demo', { ...cloud.inputs, servers: 1, agents: 1 })
+    const first = await start('demo', { ...cloud.inputs, ttl: '4h', servers: 1, agents: 1 })
     write(first, 'data-saved')
     await end(first)
     const save = await runAction(join(dist, 'save/index.js'), cloud, { 'cluster-name': 'demo', as: 'shop' })

@@ -23,6 +23,7 @@ async function callsFor(agents, { startFakeCloud, createBucketWatch, runAction }
   try {
     const { seconds, rss } = await runAction(join(root, 'dist/cluster/index.js'), cloud, {
       'cluster-name': 'bench',
+      ttl: '4h',
       servers: 3,
       agents,
       'cluster-cidr': PODS,

@@ -28,9 +28,8 @@ on:
         description: Agents (worker nodes). Empty for 3, or as many as the cluster has
         type: string
       ttl:
-        description: Lifetime from now, such as 30d. Then a sweep erases RKE2 and its data. Enter keep when deleting, or to leave the expiry unchanged (a new cluster then gets 4h)
+        description: Lifetime from now, such as 30d. Then a sweep erases RKE2 and its data. Empty for the current expiry. A new cluster then never expires
         type: string
-        required: true # a default would change the expiry of an existing cluster
       drills:
         description: Failure drills to run after verification
         type: choice
@@ -54,7 +53,7 @@ jobs:
       balancer-address: ${{ inputs.balancer-address }}
       servers: ${{ inputs.servers != 'default' && inputs.servers || '' }}
       agents: ${{ inputs.agents }}
-      ttl: ${{ inputs.ttl != 'keep' && inputs.ttl || '' }}
+      ttl: ${{ inputs.ttl }}
       drills: ${{ inputs.drills }}
 
   delete:

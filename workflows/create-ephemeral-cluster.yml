@@ -32,8 +32,9 @@ on:
         description: stable, latest, a minor such as v1.35, or exact. Empty for what config says or the cluster has, or else stable
         type: string
       ttl:
-        description: Lifetime from now, such as 90m. Then the machines and their disks are deleted. Empty for what config says or the current expiry, or else 4h
+        description: Lifetime from now, such as 90m or 30d. Then the machines and their disks are deleted. A cluster that has longer left keeps that. If you leave it at 4h, ttl or protect in config applies instead
         type: string
+        default: 4h
       config:
         description: More settings as YAML, or the path of a file with them. Empty for .github/cluster.yaml, if it exists
         type: string
@@ -65,6 +66,7 @@ jobs:
       contents: read
     outputs:
       path: ${{ steps.config.outputs.path }}
+      ttl: ${{ steps.lifetime.outputs.ttl }}
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
@@ -78,8 +80,18 @@ jobs:
           else
             echo "::notice::There is no $CONFIG, so this run takes no settings from the repository."
           fi
+      - name: Choose the lifetime
+        id: lifetime
+        env:
+          TTL: ${{ inputs.ttl }}
+          SETTINGS: ${{ inputs.config || steps.config.outputs.path }}
+        run: |
+          if [ -f "$SETTINGS" ]; then SETTINGS=$(sed 's/#.*//' <"$SETTINGS"); fi
+          # The form's default must not override a lifetime that somebody chose.
+          if [ "$TTL" = 4h ] && grep -Eiq '(^|[{,] *)"?(ttl"?:|protect"?: *.?true)' <<<"$SETTINGS"; then TTL=; fi
+          echo "ttl=$TTL" >>"$GITHUB_OUTPUT"
       - name: Warn that ttl has no effect
-        if: inputs.cloud == 'local' && inputs.ttl != ''
+        if: inputs.cloud == 'local' && inputs.ttl != '' && inputs.ttl != '4h'
         run: echo '::warning::ttl has no effect, because a cluster on the runner ends with this run. To keep a cluster, choose the cloud aws.'
       - name: Say how this form extends and deletes the cluster
         if: inputs.cloud == 'aws' && inputs.teardown != 'always'
@@ -103,7 +115,7 @@ jobs:
       servers: ${{ fromJSON(inputs.servers == 'default' && '-1' || inputs.servers) }}
       agents: ${{ fromJSON(inputs.agents || '-1') }}
       rke2-version: ${{ inputs.rke2-version }}
-      ttl: ${{ inputs.ttl }}
+      ttl: ${{ needs.config.outputs.ttl }}
       config: ${{ inputs.config || needs.config.outputs.path }}
       drills: ${{ inputs.drills }}
       run: ${{ inputs.run }}

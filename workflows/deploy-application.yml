@@ -31,6 +31,7 @@ jobs:
         id: cluster
         with:
           cluster-name: ${{ inputs.cluster-name }}
+          ttl: 4h # in case the last job can't delete it
           load-balancer: internet-facing
           allowed-cidrs: runner
           expose: 80, 443

@@ -44,7 +44,11 @@ on:
         type: string
         default: ''
       ttl:
-        description: Lifetime of the cluster from now. At expiry a sweep erases RKE2 and all its data from your machines. Without a value here or in config, a new cluster gets 4h, and an existing one keeps its expiry.
+        description: Lifetime of the cluster from now. At expiry a sweep erases RKE2 and all its data from your machines. Without a value here or in config, an existing cluster keeps its expiry, and a new one never expires.
+        type: string
+        default: ''
+      confirm:
+        description: Repeat the cluster's name to let ttl end a running cluster earlier than it is due to expire.
         type: string
         default: ''
       rke2-version:

@@ -31,7 +31,11 @@ on:
         type: number
         default: -1
       ttl:
-        description: Lifetime of the cluster from now. At expiry the machines terminate and lose their disks, and a sweep deletes the rest. Without a value here or in config, a new cluster gets 4h, and an existing one keeps its expiry.
+        description: Lifetime of the cluster from now. At expiry the machines and their disks are deleted. Without a value here or in config, an existing cluster keeps its expiry, and a new one is refused unless config sets protect. With teardown always or a name that starts with pr-, it gets 4h.
+        type: string
+        default: ''
+      confirm:
+        description: Repeat the cluster's name to let ttl end a running cluster earlier than it is due to expire.
         type: string
         default: ''
       rke2-version:

@@ -175,6 +175,7 @@ jobs:
         uses: $/actions/cluster
         with:
           cluster-name: real
+          ttl: 4h
           agents: 1
           rke2-version: latest # of the mirror, which has one
           channel-url: ${{ steps.cloud.outputs.channel-url }}

@@ -65,6 +65,8 @@ outputs:
     description: "With `cloud: local`, the path of a copy of `config` without the settings that only apply on AWS. Empty if there are no such settings."
   logs-of:
     description: The value of `logs-of` in `config`.
+  ttl:
+    description: "`4h` with `teardown: always`, unless `ttl` or `config` sets a lifetime. Otherwise empty."
   deadline:
     description: When, in UTC, the job’s verification and command must end, to leave time for a diagnosis.
   failure:

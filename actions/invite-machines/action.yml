@@ -37,7 +37,7 @@ inputs:
     description: "Number of agents (workers), 0 to 1000. Default: 3, or 2 with `topology: edge`."
     required: false
   ttl:
-    description: "Lifetime of the cluster, counted from the last run that sets it. At expiry, EC2 machines terminate and lose their disks, and a sweep deletes the rest. On your own machines, the sweep erases RKE2 and its data. Default: 4h."
+    description: "Lifetime of the cluster from now. Then EC2 machines and their disks are deleted, and a sweep erases RKE2 and its data from your own machines. A new cluster on EC2 needs `ttl` or `protect`, unless it has no name, a name with `pr-`, `teardown: always` or `isolate`: those get 4h. Your own machines never expire without `ttl`. A running cluster keeps a later expiry, unless you set `confirm`."
     required: false
   hold-on-failure:
     description: If the step fails, keep the cluster at least this long for debugging. With `teardown`, this also applies if a later step fails. It doesn’t apply to a cancelled job.
@@ -66,7 +66,7 @@ outputs:
   rke2-version:
     description: The exact RKE2 version, such as v1.35.4+rke2r1.
   expires-at:
-    description: When the cluster expires, such as 2026-11-21T19:00:00Z. The year is 9999 if it is protected.
+    description: When the cluster expires, such as 2026-11-21T19:00:00Z. The year is 9999 if it never expires.
   failure:
     description: "If the step fails: the action’s name and the cause in one line, for a commit status."
 runs:

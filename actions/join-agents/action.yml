@@ -54,7 +54,7 @@ outputs:
   rke2-version:
     description: The exact RKE2 version, such as v1.35.4+rke2r1.
   expires-at:
-    description: When the cluster expires, such as 2026-11-21T19:00:00Z. The year is 9999 if it is protected.
+    description: When the cluster expires, such as 2026-11-21T19:00:00Z. The year is 9999 if it never expires.
   failure:
     description: "If the step fails: the action’s name and the cause in one line, for a commit status."
 runs:

@@ -82,10 +82,10 @@ inputs:
     description: "When to delete the cluster at the end of the job: `always`, `never` or `on-failure`. Timeouts and cancellations count as failures, but continue-on-error steps don’t. `on-failure` never deletes a cluster that worked before this run. Default: `always` without `cluster-name`, otherwise `never`."
     required: false
   ttl:
-    description: "Lifetime of the cluster, counted from the last run that sets it. At expiry, EC2 machines terminate and lose their disks, and a sweep deletes the rest. On your own machines, the sweep erases RKE2 and its data. Default: 4h."
+    description: "Lifetime of the cluster from now. Then EC2 machines and their disks are deleted, and a sweep erases RKE2 and its data from your own machines. A new cluster on EC2 needs `ttl` or `protect`, unless it has no name, a name with `pr-`, `teardown: always` or `isolate`: those get 4h. Your own machines never expire without `ttl`. A running cluster keeps a later expiry, unless you set `confirm`."
     required: false
   protect:
-    description: "Protect the cluster and its disks from expiry and deletion, until a run sets `false`. Requires `cluster-name`. A pull request’s cluster still has an age limit. Default: unchanged, or `false` for a new cluster."
+    description: "Protect the cluster and its disks from expiry and deletion, until a run sets `false`, which on EC2 needs a `ttl`. Requires `cluster-name`. A pull request’s cluster still has an age limit. Default: unchanged. A restore that replaces a protected cluster is protected too."
     required: false
   hold-on-failure:
     description: If the step fails, keep the cluster at least this long for debugging. With `teardown`, this also applies if a later step fails. It doesn’t apply to a cancelled job.
@@ -263,6 +263,9 @@ inputs:
     required: false
   isolate:
     description: "Restore without agents, into a VPC with no outbound access. With `false`, workloads start with the original cluster’s credentials. Default: `true`."
+    required: false
+  confirm:
+    description: The cluster’s name, to confirm a `ttl` that ends a running cluster earlier than it is due to expire.
     required: false
 outputs:
   plan-path:

@@ -73,10 +73,10 @@ inputs:
     description: "Use an AMI from bake-image, if one matches `image`, the architecture and the RKE2 version. Ignored if `image` is an AMI id. Default: true."
     required: false
   ttl:
-    description: "Lifetime of the cluster, counted from the last run that sets it. At expiry, EC2 machines terminate and lose their disks, and a sweep deletes the rest. On your own machines, the sweep erases RKE2 and its data. Default: 4h."
+    description: "Lifetime of the cluster from now. Then EC2 machines and their disks are deleted, and a sweep erases RKE2 and its data from your own machines. A new cluster on EC2 needs `ttl` or `protect`, unless it has no name, a name with `pr-`, `teardown: always` or `isolate`: those get 4h. Your own machines never expire without `ttl`. A running cluster keeps a later expiry, unless you set `confirm`."
     required: false
   protect:
-    description: "Protect the cluster and its disks from expiry and deletion, until a run sets `false`. Requires `cluster-name`. A pull request’s cluster still has an age limit. Default: unchanged, or `false` for a new cluster."
+    description: "Protect the cluster and its disks from expiry and deletion, until a run sets `false`, which on EC2 needs a `ttl`. Requires `cluster-name`. A pull request’s cluster still has an age limit. Default: unchanged. A restore that replaces a protected cluster is protected too."
     required: false
   hold-on-failure:
     description: If the step fails, keep the cluster at least this long for debugging. With `teardown`, this also applies if a later step fails. It doesn’t apply to a cancelled job.
@@ -189,6 +189,9 @@ inputs:
   wireguard:
     description: "Encrypt pod traffic with WireGuard. Default: `true`, or `false` with Tailscale."
     required: false
+  confirm:
+    description: The cluster’s name, to confirm a `ttl` that ends a running cluster earlier than it is due to expire.
+    required: false
   teardown:
     description: "When to delete the cluster at the end of the job: `always`, `never`, `on-failure`, or `config` to use the value in `config`. A named cluster otherwise ignores that value, because its later phases may run in other jobs. Default: `never` with `cluster-name`, otherwise the value in `config`, or `always`."
     required: false
@@ -204,7 +207,7 @@ outputs:
   rke2-version:
     description: The exact RKE2 version, such as v1.35.4+rke2r1.
   expires-at:
-    description: When the cluster expires, such as 2026-11-21T19:00:00Z. The year is 9999 if it is protected.
+    description: When the cluster expires, such as 2026-11-21T19:00:00Z. The year is 9999 if it never expires.
   cost-estimate-usd:
     description: The cluster’s cost at list prices until `expires-at`, or per month if it is protected. Traffic is not included. Empty if prices can’t be read.
   failure:

@@ -101,7 +101,7 @@ outputs:
   rke2-version:
     description: The exact RKE2 version, such as v1.35.4+rke2r1.
   expires-at:
-    description: When the cluster expires, such as 2026-11-21T19:00:00Z. The year is 9999 if it is protected.
+    description: When the cluster expires, such as 2026-11-21T19:00:00Z. The year is 9999 if it never expires.
   steps:
     description: What was done (or planned, in a dry run), as a JSON list of sentences. Empty if all servers are healthy.
   verdict:

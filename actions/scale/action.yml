@@ -79,7 +79,7 @@ outputs:
   rke2-version:
     description: The exact RKE2 version, such as v1.35.4+rke2r1.
   expires-at:
-    description: When the cluster expires, such as 2026-11-21T19:00:00Z. The year is 9999 if it is protected.
+    description: When the cluster expires, such as 2026-11-21T19:00:00Z. The year is 9999 if it never expires.
   verdict:
     description: "`pass` or `fail`."
   skipped-gates:

@@ -14,7 +14,7 @@ inputs:
     required: false
     default: 20m
   delete-saved:
-    description: Names of saved clusters to delete now, even if they have not expired. Their copies keep running.
+    description: Names of saved clusters to delete now, even if they have not expired. Their copies keep running. The sweep then deletes nothing else.
     required: false
     default: ""
   dry-run:

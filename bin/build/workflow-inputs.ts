@@ -28,10 +28,14 @@ const WRITE_GAP = `How long writes to the API may fail. The default is ${WRITE_G
 const asConfigured = (ofNew: string) =>
   `the value in config or that of the existing cluster, or else ${ofNew}.`
 
-const ttl = (atExpiry: string) =>
-  optional(
-    `Lifetime of the cluster from now. At expiry ${atExpiry}. Without a value here or in config, a new cluster gets 4h, and an existing one keeps its expiry.`,
-  )
+const lifetime = (atExpiry: string, ofNew: string) => ({
+  ttl: optional(
+    `Lifetime of the cluster from now. At expiry ${atExpiry}. Without a value here or in config, an existing cluster keeps its expiry, and a new one ${ofNew}.`,
+  ),
+  confirm: optional(
+    "Repeat the cluster's name to let ttl end a running cluster earlier than it is due to expire.",
+  ),
+})
 
 const teardown = (fallback: string) =>
   optional(
@@ -110,7 +114,10 @@ export const workflowInputs: Readonly<Record<string, WorkflowInputs>> = {
     ...onAws,
     servers: optional(`${SERVERS} -1 means ${asConfigured('3')}`, NOT_SET),
     agents: optional(`${AGENTS} -1 means ${asConfigured('3')}`, NOT_SET),
-    ttl: ttl('the machines terminate and lose their disks, and a sweep deletes the rest'),
+    ...lifetime(
+      'the machines and their disks are deleted',
+      'is refused unless config sets protect. With teardown always or a name that starts with pr-, it gets 4h',
+    ),
     ...start,
     teardown: teardown('on-failure'),
     ...job,
@@ -140,7 +147,7 @@ export const workflowInputs: Readonly<Record<string, WorkflowInputs>> = {
     ),
     servers: optional(`${SERVERS} The default is ${asConfigured('3 (1 at the edge)')}`),
     agents: optional(`${AGENTS} The default is ${asConfigured('3 (2 at the edge)')}`),
-    ttl: ttl('a sweep erases RKE2 and all its data from your machines'),
+    ...lifetime('a sweep erases RKE2 and all its data from your machines', 'never expires'),
     ...start,
     teardown: teardown('never, because deleting erases RKE2 and its data, and the machines must join again'),
     ...job,

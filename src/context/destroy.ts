@@ -133,7 +133,7 @@ export const protectedCluster = (cluster: string): UserError =>
     `${cluster} is protected, so neither the cluster nor any of its machines can be deleted`,
     {
       code: 'cluster-protected',
-      hint: `To remove the protection, run ${step('cluster', { protect: false })}. To delete ${cluster} with all of its data, run ${step('teardown', { protect: false })}.`,
+      hint: `To remove the protection, run ${step('cluster', { protect: false, ttl: '30d' })}. To delete ${cluster} with all of its data, run ${step('teardown', { protect: false })}.`,
     },
   )
 

@@ -1,5 +1,5 @@
 import type { ClusterView } from '../decisions/state/cluster-view.ts'
-import { timeFrom } from '../decisions/state/expiry.ts'
+import { BACKSTOP_SECONDS, timeFrom, UNLIMITED } from '../decisions/state/expiry.ts'
 import { names } from '../decisions/state/names.ts'
 import { allNodes, type ClusterNodes } from '../decisions/state/nodes.ts'
 import {
@@ -14,7 +14,7 @@ import { userTags, userTagsIn } from '../decisions/state/user-tags.ts'
 import { ignoreErrors } from '../platform/aws/errors.ts'
 import { ownInstanceProfile } from '../platform/aws/own-instance-profile.ts'
 import { findSecurityGroups } from '../platform/aws/security-groups.ts'
-import { sourceOf } from '../platform/machines/find-machines.ts'
+import { sourceFor, sourceOf } from '../platform/machines/find-machines.ts'
 import type { Context } from './context.ts'
 
 /**
@@ -22,7 +22,7 @@ import type { Context } from './context.ts'
  * are created first: with the same tags a repeated launch is idempotent, and does not create a second machine.
  */
 export async function ownership(context: Context, view = context.changes?.view): Promise<Ownership> {
-  const { spec, aws, changes, clock, run } = context
+  const { spec, aws, changes, run } = context
   const tags = await fetchFirstTags(aws, spec.clusterName)
   const { [tagKeys.run]: id = run.id, [tagKeys.repository]: repository = run.repository } = tags
   const expiresAt = timeOfTag(tags[tagKeys.expiresAt])
@@ -30,7 +30,13 @@ export async function ownership(context: Context, view = context.changes?.view):
   const customTags = { ...userTagsIn(tags), ...userTags(spec.tags) }
   const owner = { cluster: spec.clusterName, run: id, repository, customTags }
   if (!Number.isNaN(expiresAt)) return { ...owner, expiresAt }
-  return { ...owner, expiresAt: changes?.expiresAt ?? (view?.expiresAt || timeFrom(clock.now(), spec.ttl)) }
+  return { ...owner, expiresAt: changes?.expiresAt ?? (view?.expiresAt || fallbackExpiry(context)) }
+}
+
+/** For a cluster that has lost its expiry tags, in a run that doesn't set its lifetime. */
+function fallbackExpiry({ clock, spec }: Context): number {
+  if (spec.ttl === undefined && !sourceFor(spec).isCharged) return UNLIMITED
+  return timeFrom(clock.now(), spec.ttl ?? BACKSTOP_SECONDS)
 }
 
 /** The tags for a new resource of the cluster. */
@@ -38,15 +44,19 @@ export const ownerTags = async (context: Context): Promise<Tags> => clusterTags(
 
 /**
  * The expiry of a cluster in milliseconds since the epoch. An interrupted run may have moved only some tags; then the latest counts, as for a sweep.
- * The tag of an EC2 instance says what its timer has.
+ * The tag of an EC2 instance says what its timer has. `latest` is undefined if nothing has the tag.
  */
 export async function readExpiry(context: Context, nodes: ClusterNodes, view?: ClusterView) {
   const timers = allNodes(nodes)
     .filter((node) => sourceOf(node).hasTimers)
     .map(({ expiresAt }) => expiresAt)
-  const all = [(await ownership(context, view)).expiresAt, ...timers]
+  const first = (await fetchFirstTags(context.aws, context.spec.clusterName))[tagKeys.expiresAt]
+  const all = [...(first === undefined ? [] : [timeOfTag(first)]), ...timers]
   const latest = all.reduce(latestTime, view?.expiresAt ?? Number.NaN)
-  return { latest, isUniform: all.every((time) => time === latest) && !view?.disagreement }
+  return {
+    latest: latest || undefined,
+    isUniform: all.every((time) => time === latest) && !view?.disagreement,
+  }
 }
 
 /** The tags of the resource that is created first: a security group, or on the user's own machines the role. Empty without one. */

@@ -13,6 +13,10 @@ export interface Requested {
   readonly chosen: KnownSettings
   /** All settings that the action has as inputs. */
   readonly names: readonly string[]
+  /** Whether `confirm` repeats the cluster's name. */
+  readonly isConfirmed?: boolean
+  /** Whether the step has generated the cluster's name. */
+  readonly isUnnamed?: boolean
   /** Settings that replace the stored ones as in a new cluster, because no node has started with those. */
   readonly unused?: readonly string[]
   /** The snapshot that this run restores. */
@@ -34,7 +38,13 @@ export function readRequest(inputs: Given, log?: Log): { spec: ClusterSpec; requ
   if ('faults' in read) throw settingsError(read.faults)
   if (read.overridden.length)
     log?.notice(`${inputNoun()}s override these settings of config: ${read.overridden.join(', ')}`)
-  return { spec: read.spec, requested: { chosen: read.chosen, names: Object.keys(inputs) } }
+  const requested = {
+    chosen: read.chosen,
+    names: Object.keys(inputs),
+    isConfirmed: given['confirm'] === read.spec.clusterName,
+    isUnnamed: given['isUnnamed'] === true,
+  }
+  return { spec: read.spec, requested }
 }
 
 /** What the inputs and `config` ask for, to announce it. It leaves invalid settings out, which the run then reports. */

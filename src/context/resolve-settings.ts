@@ -12,7 +12,6 @@ import { type InputError, settingsError } from '../decisions/settings/settings.t
 import type { ClusterSpec } from '../decisions/settings/spec.ts'
 import { type Applied, findLostPolicies } from '../decisions/state/applied.ts'
 import { type ClusterView, hasEverRun } from '../decisions/state/cluster-view.ts'
-import { requestedExpiry } from '../decisions/state/expiry.ts'
 import { names } from '../decisions/state/names.ts'
 import type { ClusterNodes } from '../decisions/state/nodes.ts'
 import { isObject } from '../decisions/values/yaml-object.ts'
@@ -28,20 +27,17 @@ import { findRecords } from '../platform/nodes/repair-scripts.ts'
 import { step } from '../runtime/next-step.ts'
 import type { Context } from './context.ts'
 import { hadSettings, readSettingsBack } from './lost-settings.ts'
-import { ownerTags, readExpiry } from './ownership.ts'
+import { ownerTags } from './ownership.ts'
 import { readProgress, type StartProgress } from './progress.ts'
 import type { Requested } from './read-spec.ts'
+import { type LifetimeChange, resolveLifetime } from './resolve-lifetime.ts'
 import { askServers, withRunningVersions } from './running-versions.ts'
 import { withSetupDefaults } from './setup-defaults.ts'
 
 /** How a run changes the settings of a cluster. */
-export interface SettingChanges extends Omit<Desired, 'spec' | 'faults'> {
+export interface SettingChanges extends Omit<Desired, 'spec' | 'faults'>, LifetimeChange {
   /** What the user gave. */
   readonly chosen: KnownSettings
-  /** The expiry that the run asks for, in milliseconds since the epoch; undefined if it stays. */
-  readonly expiresAt: number | undefined
-  /** The expiry before the run; undefined if the action has no input `ttl`. */
-  readonly formerExpiry: number | undefined
   /** Whether the cluster was protected before the run. For advice only: the door for destruction asks AWS again. */
   readonly wasProtected: boolean
   /** Names of changed values of Cilium. */
@@ -68,10 +64,11 @@ export interface SettingChanges extends Omit<Desired, 'spec' | 'faults'> {
  */
 export async function resolveSettings(
   context: Context,
-  { chosen, names: inputs, unused = [] }: Requested,
+  requested: Requested,
   restarts = false,
 ): Promise<Context> {
-  const { aws, clock } = context
+  const { aws } = context
+  const { chosen, names: inputs, unused = [] } = requested
   const { own, text, nodes, exists, copy, lost, ...state } = await readStored(context, chosen)
   const { progress, view } = state
   // A workflow gives all settings in each run, and a person shows that by giving the size.
@@ -86,11 +83,21 @@ export async function resolveSettings(
   // The value that the user gives again for a lost policy is no change.
   const stored = withoutSettings(found, [...findLostPolicies(found, applied), ...unused])
 
+  const situation = { exists, restarts, names: inputs }
+  const asked = desiredSettings(stored, chosen, situation)
+  const lifetime = await resolveLifetime({ ...context, spec: asked.spec }, requested, {
+    nodes,
+    view,
+    progress,
+    stored: stored.settings,
+  })
+  // The cluster keeps the `ttl` that its expiry comes from.
+  const { ttl: _, ...withoutTtl } = chosen
   const {
     spec: desired,
     faults,
     ...changes
-  } = desiredSettings(stored, chosen, { exists, restarts, names: inputs })
+  } = lifetime.lifetime === 'unconfirmed' ? desiredSettings(stored, withoutTtl, situation) : asked
   const refused = [
     ...faults,
     ...(exists && progress === 'started' ? fixedInCilium(stored.settings, desired) : []),
@@ -104,10 +111,6 @@ export async function resolveSettings(
     permissionsBoundary: desired.permissionsBoundary ?? boundary,
   }
   assertKeyInRegion(spec.kmsKey, aws.region)
-  const now = clock.now()
-  // The expiry of a new cluster counts from the same instant.
-  const atNow = { ...context, spec, clock: { ...clock, now: () => now } }
-  const current = inputs.includes('ttl') ? (await readExpiry(atNow, nodes, view)).latest : undefined
   return {
     ...running,
     spec,
@@ -124,8 +127,7 @@ export async function resolveSettings(
       areLost,
       isComplete: !changes.unknown.length && (!exists || text !== undefined || lost?.readBack !== undefined),
       wasProtected: view.isProtected,
-      formerExpiry: current,
-      expiresAt: current && requestedExpiry({ current, now, ttl: spec.ttl }, chosen),
+      ...lifetime,
       cilium: exists ? changedCiliumValues({ ...spec, ...ciliumBefore(stored.settings) }, spec) : [],
     },
   }

@@ -12,7 +12,7 @@ import {
   withoutUnknown,
 } from '../decisions/settings/kept-settings.ts'
 import { defaults, specOf } from '../decisions/settings/spec.ts'
-import { NEVER } from '../decisions/state/expiry.ts'
+import { NEVER, timeFrom } from '../decisions/state/expiry.ts'
 import { names } from '../decisions/state/names.ts'
 import { excludes } from '../decisions/values/version.ts'
 import { ignoreErrors } from '../platform/aws/errors.ts'
@@ -36,6 +36,14 @@ const HAS_VALUE: Readonly<Record<string, HasValue>> = {
     ),
   protect: async (context) =>
     context.spec.protect === (await serversOf(context)).some(({ expiresAt }) => expiresAt === NEVER),
+  // A cluster that keeps a later expiry doesn't store the `ttl`.
+  ttl: async (context, stored) => {
+    const { ttl = 0 } = context.spec
+    const end = timeFrom(context.clock.now(), ttl)
+    return (
+      ttl === (stored['ttl'] ?? ttl) || (await serversOf(context)).some(({ expiresAt }) => expiresAt > end)
+    )
+  },
   registries: async ({ aws, spec }) =>
     spec.registries === ((await readSecret(aws.ssm, names.registries(spec.clusterName))) ?? ''),
   // For a folder, the snapshot that was chosen is stored.

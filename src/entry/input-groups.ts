@@ -8,12 +8,13 @@ import { rke2Settings } from '../decisions/settings/rke2.ts'
 import { containerImageSettings } from '../features/container-images/decisions/image-settings.ts'
 import { cloudInput } from '../features/local/decisions/local-settings.ts'
 import { verifyInputs, waitForInput } from '../verify/verify-inputs.ts'
+import { confirmTtlInput } from './inputs-of.ts'
 
 /** Names of inputs by subject, the most important first: for docs/inputs.md and the help of the command line. */
 export const inputGroups: Readonly<Record<string, readonly string[]>> = {
   'Cluster and machines': Object.keys({ ...cloudInput, ...machineSettings }),
   'Your container images': Object.keys(containerImageSettings),
-  'Lifetime and cleanup': Object.keys({ ...lifetimeSettings, ...jobStatusInput }),
+  'Lifetime and cleanup': Object.keys({ ...lifetimeSettings, ...confirmTtlInput, ...jobStatusInput }),
   'Access to the API': Object.keys(accessSettings),
   Verification: Object.keys({ ...waitForInput, ...verifyInputs }),
   Network: Object.keys(networkSettings),

@@ -15,6 +15,17 @@ export const dryRunInput = flag.prefault('false').meta({ shortHelp: 10 })
 /** The cluster's name once more, to allow a loss of data. */
 export const confirmInput = z.string().optional().meta({ valueName: 'CLUSTER', shortHelp: 11 })
 
+/** For the actions that create a cluster. It is no setting, because a config file must not confirm every later run. */
+export const confirmTtlInput = {
+  confirm: z
+    .string()
+    .optional()
+    .meta({ valueName: 'CLUSTER' })
+    .describe(
+      'The cluster’s name, to confirm a `ttl` that ends a running cluster earlier than it is due to expire.',
+    ),
+}
+
 /**
  * The inputs of an action as one schema that also validates `config` and rules across several inputs, so that all errors are
  * reported at once.
@@ -29,6 +40,7 @@ export function inputsOf<Shape extends z.ZodRawShape>(
       invalid: new Set(invalid),
       assumed: { ...countsIn(shape, value), ...value },
     }),
+    ...confirmFaults(value),
     ...verifyFaults(value),
     ...trafficFaults(value, measuresChange || hasDrills(value)),
     ...selectionFaults(value, new Set(invalid)),
@@ -37,6 +49,11 @@ export function inputsOf<Shape extends z.ZodRawShape>(
   inputRules.add(schema, { rules })
   return schema
 }
+
+const confirmFaults = ({ confirm, 'cluster-name': name }: Record<string, unknown>): InputError[] =>
+  confirm === undefined || confirm === name
+    ? []
+    : [{ input: 'confirm', message: 'must be the name of the cluster' }]
 
 /** Default numbers of machines, for an action that has these inputs: the pod network must have room for all. */
 function countsIn(shape: z.ZodRawShape, { topology }: Record<string, unknown>): Record<string, number> {

@@ -4,7 +4,7 @@ export const clusterOutputs = {
     'JSON with `name`, `region`, `endpoint` (the API), `host` (the load balancer), `servers` and `agents` (names and private addresses), and `exposed` (host:port for each port in `expose`). It has no secrets.',
   'rke2-version': 'The exact RKE2 version, such as v1.35.4+rke2r1.',
   'expires-at':
-    'When the cluster expires, such as 2026-11-21T19:00:00Z. The year is 9999 if it is protected.',
+    'When the cluster expires, such as 2026-11-21T19:00:00Z. The year is 9999 if it never expires.',
 } as const
 
 export const nameOutput = {

@@ -17,8 +17,6 @@ export interface MachineLifecycle {
   awaitedMachines?(context: Context): Promise<string[]>
   /** @throws UserError if the requested size counts on a machine that is leaving */
   assertEnoughStay?(context: Context): Promise<void>
-  /** Warns before a start whose lifetime the user may not be aware of. */
-  warnOfLifetime?(context: Context): void
   /** @throws UserError if `plan` can't predict what `provision` does */
   assertPlannable?(): void
 }

@@ -57,6 +57,7 @@ step('the next step reaches the cluster with KUBECONFIG, also after the server b
   const up = await job.uses('cluster', {
     ...cluster,
     ...urls,
+    ttl: '4h',
     servers: '3',
     agents: '0',
     wireguard: 'false',

@@ -102,7 +102,7 @@ step('setup writes the roles, and plan lists the cluster; neither creates anythi
   const setup = await outputsOf('setup acme/shop')
   expect(read(setup['template-path'])).toContain('AWS::IAM::Role')
   expect(setup['workflow']).toContain('arn:aws:iam::123456789012:role/')
-  expect(Number((await outputsOf(`plan shop ${SMALL} ${sources}`))['changes'])).toBeGreaterThan(5)
+  expect(Number((await outputsOf(`plan shop --ttl 4h ${SMALL} ${sources}`))['changes'])).toBeGreaterThan(5)
   expect(await resources()).toEqual([])
 })
 
@@ -114,7 +114,7 @@ step('bake-image leaves an image, and no machine', async () => {
 })
 
 step('up creates a verified cluster from that image', async () => {
-  const log = await run(`up shop ${SMALL} --rke2-version ${OLD} ${sources} --report-path first.json`)
+  const log = await run(`up shop --ttl 4h ${SMALL} --rke2-version ${OLD} ${sources} --report-path first.json`)
   expect(log).toContain(image)
   const { verdict, findings } = JSON.parse(read('first.json'))
   expect(verdict).toBe('pass')

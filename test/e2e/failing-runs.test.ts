@@ -20,7 +20,7 @@ async function start({ call = 0, signal = 'SIGKILL' as NodeJS.Signals, ...option
   const cloud = await startFakeCloud((_, handlers) => aroundHandlers(handlers, around), options)
   const job = startFakeJob(cloud)
   close = () => job.end().finally(cloud.stop)
-  const inputs = { ...NAME, servers: '3', agents: '3', 'api-access': 'none', ...cloud.inputs }
+  const inputs = { ...NAME, ttl: '4h', servers: '3', agents: '3', 'api-access': 'none', ...cloud.inputs }
   return {
     ...cloud,
     job,

@@ -28,6 +28,7 @@ runOrSkip(
     cloud = await startCloud('light', FAST)
     const created = await cloud.act('cluster', {
       'cluster-name': 'shop',
+      ttl: '4h',
       servers: '1',
       agents: '1',
       balancer: 'none',

@@ -19,7 +19,14 @@ afterEach(async () => {
 
 const shared = { 'cluster-name': 'shared' }
 const provision = (job: Job) =>
-  job.uses('provision-nodes', { ...shared, ...cloud.inputs, servers: '1', agents: '0', 'create-vpc': 'true' })
+  job.uses('provision-nodes', {
+    ...shared,
+    ...cloud.inputs,
+    ttl: '4h',
+    servers: '1',
+    agents: '0',
+    'create-vpc': 'true',
+  })
 
 test('a second run is refused the cluster until the job that holds it has ended', async () => {
   expect(await provision(first)).toMatchObject({ exitCode: 0 })

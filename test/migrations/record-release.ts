@@ -10,6 +10,7 @@ import { loadProgram, type Program } from '../simulator/process/load-program.ts'
 const SETTINGS =
   "--rke2-version v1.35 --server-labels team=shop --agent-labels team=web --rke2-config '{kubelet-arg: [max-pods=200]}' --node-setup 'modprobe nfs'"
 const SMALL = `--servers 1 --agents 1 --balancer none --ttl 30d ${SETTINGS}`
+const OWN = '--machines own --servers 1 --agents 0'
 const BACKUPS = '--backup-to s3://acme --backup-every 6h'
 
 /** The commands behind each recorded account. `join HOSTNAME` runs the script of `invite` on one of the user's own machines. */
@@ -22,6 +23,7 @@ const ACCOUNTS = {
     ...['server-1', 'agent-1', 'balancer-1', 'balancer-2'].map((hostname) => `join ${hostname}`),
     `up shop --topology datacenter --servers 1 --agents 1 --balancer-address 192.168.10.5 ${SETTINGS}`,
   ],
+  'own-ttl': [`invite shop ${OWN}`, 'join server-1', `up shop ${OWN} --ttl 30d`],
   protected: [`up shop --servers 1 --agents 1 --balancer none --protect ${SETTINGS} ${BACKUPS}`],
   backup: [`up shop ${SMALL} ${BACKUPS}`, 'backup shop', 'down shop'],
   save: [`up shop ${SMALL}`, 'save shop --as golden --then delete'],
@@ -30,7 +32,7 @@ const ACCOUNTS = {
 const FIXTURES = 'test/fixtures/releases'
 
 async function playAll(program: Program, commands: string[]) {
-  const played = await play({ program })
+  const played = await play({ program, addsTtl: false })
   for (const command of commands) {
     const [word, hostname] = command.split(' ')
     if (word === 'join') await played.joinOwn({ cluster: 'shop', role: hostname.split('-')[0], hostname })

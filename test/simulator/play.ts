@@ -15,6 +15,7 @@ import { type RunProcess, runJob } from './process/run-job.ts'
 import { type Ended, type Signal, type Start, startProcess } from './process/start-process.ts'
 import { withFiles } from './user-files.ts'
 import { virtualTime } from './virtual-time.ts'
+import { withTtl } from './with-ttl.ts'
 
 export interface Interrupt {
   /** A function runs while the command is suspended. */
@@ -89,6 +90,8 @@ interface PlayOptions extends Pick<Start, 'terminal'>, Omit<AccountOptions, 'has
   readonly program?: Program | undefined
   /** The name of a recorded account in test/fixtures/releases. Otherwise the account is empty. */
   readonly from?: string | undefined
+  /** Whether a line that needs a `ttl` gets one. Default true. */
+  readonly addsTtl?: boolean
   /** Whether calls that change something are signed, serialized and parsed. */
   readonly sendsChanges?: boolean
   /** Whether all calls are, once this returns true. Only those calls pass through the program's middleware. */
@@ -102,6 +105,7 @@ export async function play({
   terminal,
   sendsChanges,
   sendsAll,
+  addsTtl = true,
   ...options
 }: PlayOptions = {}) {
   last?.close()
@@ -123,7 +127,8 @@ export async function play({
   /** Runs `up a --servers 1`, or a job with an action: `uses scale a --agents 2`. */
   async function run(line: string, interrupt?: Interrupt, release = program): Promise<Result> {
     const { root, start, shared } = release ?? (await loadProgram())
-    const parsed = parseLine(withFiles(line, directory))
+    const typed = withFiles(line, directory)
+    const parsed = parseLine(addsTtl ? withTtl(typed, account) : typed)
     // Only the handlers of signals need modules of their own, which take half as long again.
     const load = interrupt ? start : () => shared(parsed.isAction)
     const calls: string[] = []

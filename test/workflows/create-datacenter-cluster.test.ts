@@ -42,7 +42,7 @@ test('machines are invited for the same cluster that is then created on them', a
 })
 
 test('numbers that are not chosen, and an end that is to be kept, are left to the cluster', async () => {
-  const { calls } = await run({ servers: 'default', agents: '', ttl: 'keep' })
+  const { calls } = await run({ servers: 'default', agents: '', ttl: '' })
   const given = calls.map(({ inputs }) => ['servers', 'agents', 'ttl'].flatMap((name) => inputs[name] || []))
   expect(given).toEqual(Array(7).fill([]))
 })

@@ -2,7 +2,7 @@ import { step } from '../../runtime/next-step.ts'
 import { pluralize } from '../../runtime/pluralize.ts'
 import { PULL_REQUEST_PREFIX } from '../setup/repository.ts'
 import type { ClusterView } from '../state/cluster-view.ts'
-import { endOf, NEVER } from '../state/expiry.ts'
+import { endOf, neverExpires, UNLIMITED } from '../state/expiry.ts'
 import { latestTime, timeTag } from '../state/tags.ts'
 
 /** What stops every deletion of a cluster, also a sweep's, until somebody removes it. */
@@ -55,7 +55,7 @@ function describeCosts(remains: Remains, now: number): string {
   const { cluster, machines, charged, unlisted } = remains
   if (!mayCostMoney(remains)) return 'What is left is free of charge.'
   const running = machines.filter(({ isRunning }) => isRunning)
-  const timed = running.filter(({ timerAt }) => timerAt > now && timerAt !== NEVER)
+  const timed = running.filter(({ timerAt }) => timerAt > now && !neverExpires(timerAt))
   const endless = running.length - timed.length
   const disks = machines.length - running.length + timed.filter(({ keepsDisk }) => keepsDisk).length
   const lasting = [
@@ -106,6 +106,7 @@ function describeSweep({ cluster, unlisted, hasFailed }: Remains, now: number): 
     return 'No sweep deletes it while its expires-at tag is not a date.'
   const does = hasFailed ? 'tries again' : 'deletes it'
   const from = endOf(cluster)
+  if (from === UNLIMITED) return 'No sweep deletes it, because it has no ttl.'
   if (from === undefined) return `A later sweep ${does}.`
   return from > now
     ? `A scheduled sweep ${does} after ${timeTag(from)}.`

@@ -1,5 +1,6 @@
 import * as z from 'zod'
 import { forEarlierReleases } from '../../compat/decisions/newer-settings.ts'
+import { withoutDefaultTtl } from '../../migrations/default-ttl.ts'
 import { asciiJson } from '../values/ascii-json.ts'
 import { isOfKind } from '../values/value-kinds.ts'
 import { entries, findEntry } from './inputs.ts'
@@ -57,6 +58,7 @@ export function isDuration(name: string, value: unknown): value is number {
 /** `30d` for 2,592,000 seconds. */
 export function durationText(seconds: number): string {
   if (seconds % 86_400 === 0) return `${seconds / 86_400}d`
+  if (seconds % 3600 === 0) return `${seconds / 3600}h`
   return seconds % 60 === 0 ? `${seconds / 60}m` : `${seconds}s`
 }
 
@@ -68,7 +70,10 @@ const storedJson = z.looseObject({
 /** Settings that this release does not know, or no longer accepts, are left out. */
 export function parseStored(text = '{}'): StoredSettings {
   const { unknown, pending, ...values } = storedJson.parse(JSON.parse(text))
-  const settings = { ...Object.fromEntries(unknown.map((name) => [name, UNKNOWN])), ...fromJson(values) }
+  const settings = {
+    ...Object.fromEntries(unknown.map((name) => [name, UNKNOWN])),
+    ...fromJson(withoutDefaultTtl(values)),
+  }
   return { settings, pending: pending.map(fromJson) }
 }
 

@@ -14,9 +14,9 @@ export const lifetimeSettings = {
     inCopy: 'free',
   },
   ttl: {
-    schema: duration.prefault('4h'),
+    schema: duration.optional(),
     description:
-      'Lifetime of the cluster, counted from the last run that sets it. At expiry, EC2 machines terminate and lose their disks, and a sweep deletes the rest. On your own machines, the sweep erases RKE2 and its data.',
+      'Lifetime of the cluster from now. Then EC2 machines and their disks are deleted, and a sweep erases RKE2 and its data from your own machines. A new cluster on EC2 needs `ttl` or `protect`, unless it has no name, a name with `pr-`, `teardown: always` or `isolate`: those get 4h. Your own machines never expire without `ttl`. A running cluster keeps a later expiry, unless you set `confirm`.',
     onChange: 'applied',
     actions: ['invite-machines', 'provision-nodes'],
     shortHelp: 7,
@@ -26,7 +26,7 @@ export const lifetimeSettings = {
   protect: {
     schema: flag.optional(),
     description:
-      'Protect the cluster and its disks from expiry and deletion, until a run sets `false`. Requires `cluster-name`. A pull request’s cluster still has an age limit. Default: unchanged, or `false` for a new cluster.',
+      'Protect the cluster and its disks from expiry and deletion, until a run sets `false`, which on EC2 needs a `ttl`. Requires `cluster-name`. A pull request’s cluster still has an age limit. Default: unchanged. A restore that replaces a protected cluster is protected too.',
     onChange: 'not-kept',
     actions: ['provision-nodes', 'teardown'],
     inCopy: 'free',

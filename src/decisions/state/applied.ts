@@ -1,7 +1,7 @@
 import { step } from '../../runtime/next-step.ts'
 import type { KnownSettings, StoredSettings } from '../settings/kept-settings.ts'
 import type { ClusterView } from './cluster-view.ts'
-import { NEVER } from './expiry.ts'
+import { NEVER, neverExpires } from './expiry.ts'
 import { latestTime, timeTag } from './tags.ts'
 
 /** What a server acts on by itself. */
@@ -41,7 +41,7 @@ export function describeStaleTimers(
     return `${name}: ${disagreement}. A tag doesn’t move the timers of EC2 instances, which may still shut down at the earlier time. ${remedy}`
   if (!timer) return undefined
   const until = end === NEVER ? 'is protected' : `stays until ${timeTag(end)}`
-  const shutdown = timer === NEVER ? 'never shut down' : `shut down at ${timeTag(timer)}`
+  const shutdown = neverExpires(timer) ? 'never shut down' : `shut down at ${timeTag(timer)}`
   return `${name}: by its tags it ${until}, but its machines ${shutdown}, because a tag doesn’t move their timers. ${remedy}`
 }
 

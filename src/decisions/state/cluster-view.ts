@@ -1,4 +1,4 @@
-import { clustersIn, emptyCluster, type FoundCluster, NEVER } from './expiry.ts'
+import { clustersIn, emptyCluster, type FoundCluster, NEVER, neverExpires } from './expiry.ts'
 import { readHold } from './hold.ts'
 import { isDeletionRecord, names } from './names.ts'
 import { mergeReadings, type TimeReading, timeIn } from './read-time.ts'
@@ -28,6 +28,8 @@ export interface ClusterView extends FoundCluster {
   /** The tags of the join token; undefined without one. */
   readonly token: Tags | undefined
   readonly hasNodes: boolean
+  /** The tags of each of the user's own machines. */
+  readonly ownMachines: readonly Tags[]
   /** Whether Kubernetes has created a volume, which proves that the cluster has run. */
   readonly hasVolumes: boolean
   /** In milliseconds since the epoch; infinite without an expiry. */
@@ -84,6 +86,9 @@ export function viewOf(name: string, found: readonly FoundKind[]): ClusterView {
     ),
     token: all.find(({ id }) => id === names.token(name))?.tags,
     hasNodes: all.some(({ tags }) => tagKeys.index in tags),
+    ownMachines: found.flatMap(({ kind, resources }) =>
+      kind.name === 'hybrid nodes' ? resources.map(({ tags }) => tags) : [],
+    ),
     hasVolumes: all.some(({ tags }) => OF_EBS_DRIVER in tags),
     earliestExpiry: current.reduce((time, one) => Math.min(time, expiryOf(one)), Number.POSITIVE_INFINITY),
     disagreement: describeDisagreement(current),
@@ -109,7 +114,7 @@ function describeDisagreement(resources: readonly Resource[]): string | undefine
   if (times.length < 2) return undefined
   const describe = (time: number) => {
     const [first, ...others] = resources.filter((one) => expiryOf(one) === time)
-    return `${time === NEVER ? 'never' : timeTag(time)} on ${first?.name}${others.length ? ` and ${others.length} more` : ''}`
+    return `${neverExpires(time) ? 'never' : timeTag(time)} on ${first?.name}${others.length ? ` and ${others.length} more` : ''}`
   }
   return `its resources disagree on the expiry, so the latest counts: ${times.slice(0, 3).map(describe).join('; ')}`
 }

@@ -98,29 +98,27 @@ function mergeMarks(a: ExpiryMark, b: ExpiryMark): ExpiryMark {
 /** The expiry of a protected cluster. Timers, and sweeps that don't know `protect`, respect it too, and it needs no other permission. */
 export const NEVER = Date.parse('9999-12-31T23:59:59Z')
 
-interface Lifetime {
+/** The expiry of a cluster that has no `ttl` and needs none. Unlike a protected cluster, it can be deleted and scaled down. */
+export const UNLIMITED = Date.parse('9999-01-01T00:00:00Z')
+
+export const neverExpires = (expiresAt: number): boolean => expiresAt >= UNLIMITED
+
+/** The lifetime of a cluster without `ttl` that is meant to be short, in case nothing deletes it. */
+export const BACKSTOP_SECONDS = 4 * 3600
+
+interface RunningCluster {
   /** The cluster's expiry, in milliseconds since the epoch, as `now`. */
   readonly current: number
   readonly now: number
   /** Seconds. */
-  readonly ttl: number
-}
-
-/** The expiry that a run with the input `ttl` asks for; undefined if it stays. */
-export function requestedExpiry(
-  { current, now, ttl }: Lifetime,
-  given: { ttl?: unknown; protect?: unknown },
-): number | undefined {
-  if (given.protect === true) return NEVER
-  if (current === NEVER) return given.protect === false ? timeFrom(now, ttl) : undefined
-  return given.ttl !== undefined || current <= now ? timeFrom(now, ttl) : undefined
+  readonly ttl: number | undefined
 }
 
 /** How many seconds a cluster must have left while a run works on it: enough to move its timers. */
-export const expiryMargin = (ttl: number): number => Math.min(300, ttl / 2)
+export const expiryMargin = (ttl = Number.POSITIVE_INFINITY): number => Math.min(300, ttl / 2)
 
 /** The expiry while a run works on the cluster: the requested one, unless that is too near. */
-export function workingExpiry({ current, now, ttl }: Lifetime, requested = current): number {
+export function workingExpiry({ current, now, ttl }: RunningCluster, requested = current): number {
   const margin = expiryMargin(ttl)
   const [soonest, postponed] = [timeFrom(now, margin), timeFrom(now, 2 * margin)]
   return [requested, Math.min(current, postponed)].find((time) => time >= soonest) ?? postponed
@@ -177,6 +175,7 @@ export const describeUnreadable = ({ hold, expiry }: FoundCluster): string | und
 export function reasonToKeep(cluster: FoundCluster, now: number): string | undefined {
   const { expiry, hold } = cluster
   if (timeIn(expiry) === NEVER) return 'it is protected'
+  if (timeIn(expiry) === UNLIMITED) return 'it has no ttl'
   const unreadable = describeUnreadable(cluster)
   if (unreadable) return unreadable
   if (hold.state === 'time' && hold.at > now) return `held until ${timeTag(hold.at)}`

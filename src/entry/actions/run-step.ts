@@ -73,7 +73,8 @@ async function runStep(
           cloud === 'aws' ? selected.values : withLocalProfile(schema.shape, selected),
         )
   const name = parsed['cluster-name']
-  if (withoutName !== 'create' || typeof name !== 'string') return action.run(parsed, io)
+  if (withoutName !== 'create' || typeof name !== 'string')
+    return action.run(withUnnamed(parsed, selected), io)
   const region =
     parsed['aws-region'] ??
     selected.config['aws-region'] ??
@@ -90,7 +91,7 @@ async function runStep(
   if (selected.isNew) io.log.info(`cluster-name is not set, so this step creates a new cluster, ${name}`)
   if (cloud === 'start')
     return action.run(await startJobCloud(parsed, io), io).then(() => states.hasClusterStarted.save(io, true))
-  return action.run(selected.isNew ? deletedWithJob(parsed, selected) : parsed, io)
+  return action.run(selected.isNew ? deletedWithJob(withUnnamed(parsed, selected), selected) : parsed, io)
 }
 
 /** Only the actions with `ttl` set how long a cluster lasts, and `plan` creates nothing. */
@@ -110,6 +111,10 @@ const refusingProtect = (schema: z.ZodObject, { config }: SelectedCluster): z.Zo
       'requires cluster-name. Otherwise each run would leave a cluster with a random name that never expires',
     when: () => true,
   })
+
+/** Tells `readRequest` that the name is a generated one. */
+const withUnnamed = (inputs: Parsed<Given>, { isNew }: SelectedCluster): Parsed<Given> =>
+  isNew ? { ...inputs, given: { ...inputs.given, isUnnamed: true } } : inputs
 
 /** No later job knows a generated name, so `teardown` defaults to always. */
 function deletedWithJob(inputs: Parsed<Given>, { config }: SelectedCluster): Parsed<Given> {

@@ -1,4 +1,4 @@
-import { NEVER } from '../../decisions/state/expiry.ts'
+import { NEVER, UNLIMITED } from '../../decisions/state/expiry.ts'
 import type { RunEvent } from '../../runtime/events.ts'
 import { step } from '../../runtime/next-step.ts'
 
@@ -12,12 +12,16 @@ const timeOf = (time: string) => `${time.slice(0, 10)} ${time.slice(11, 16)} UTC
 export const describeKeptCluster = (
   name: string,
   { expiresAt, costs }: { expiresAt: string; costs: boolean },
-): string => `
-${name} stays${costs ? ', and costs money,' : ''} ${Date.parse(expiresAt) === NEVER ? 'as long as it is protected. To use it, or to remove the protection' : `until ${timeOf(expiresAt)} or until you delete it`}:
+): string => {
+  const isProtected = Date.parse(expiresAt) === NEVER
+  const expiry = Date.parse(expiresAt) === UNLIMITED ? '' : `until ${timeOf(expiresAt)} or `
+  return `
+${name} stays${costs ? ', and costs money,' : ''} ${isProtected ? 'as long as it is protected. To use it, or to remove the protection' : `${expiry}until you delete it`}:
 
   ${step('kubeconfig')} -- kubectl get nodes
-  ${Date.parse(expiresAt) === NEVER ? step('cluster', { protect: false }) : step('teardown')}
+  ${isProtected ? step('cluster', { protect: false, ...(costs && { ttl: '30d' }) }) : step('teardown')}
 `
+}
 
 export type Stays = Extract<RunEvent, { type: 'stays' }>
 

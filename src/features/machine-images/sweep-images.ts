@@ -23,7 +23,7 @@ import { findBakedImages, findImageSnapshots, type ImageSnapshot } from './platf
 
 export interface ImageContext extends Omit<TeardownContext, 'cluster' | 'reason'> {
   readonly dryRun: boolean
-  /** Names of saved clusters to delete before they expire. */
+  /** Names of saved clusters to delete before they expire. Nothing else is deleted then. */
   readonly unwanted?: readonly string[]
 }
 
@@ -54,7 +54,10 @@ interface Decided extends Omit<SweptImage, 'gib' | 'spent' | 'removed'> {
  * @param failures gets the errors of deletions
  */
 export async function sweepImages(context: ImageContext, failures: unknown[]): Promise<SweptImage[]> {
-  const found = await Promise.allSettled([decideBaked(context), decideSaved(context)])
+  const found = await Promise.allSettled([
+    context.unwanted?.length ? [] : decideBaked(context),
+    decideSaved(context),
+  ])
   const decided = found.flatMap((one) => (one.status === 'fulfilled' ? one.value : []))
   const error: unknown = found.find((one) => one.status === 'rejected')?.reason
   // The policy of an older version does not allow the search. It must not fail the sweep of clusters.
@@ -109,8 +112,10 @@ async function decideSaved(context: ImageContext): Promise<Decided[]> {
   for (const name of unwanted)
     if (!saves.some((save) => save.name === name))
       log.warning(`delete-saved: ${aws.region} has no saved cluster ${name}`)
+  const chosen = unwanted.length ? saves.filter(({ name }) => unwanted.includes(name)) : saves
+  const images = saves.flatMap((save) => save.images)
   return [
-    ...saves.map((save) => ({
+    ...chosen.map((save) => ({
       id: save.id,
       content: `saved cluster, ${pluralize(save.images.length, 'image')}`,
       ...decideSave(save, { saves, running, unwanted, now }),
@@ -119,7 +124,7 @@ async function decideSaved(context: ImageContext): Promise<Decided[]> {
       fault: protectionFault(save.images),
       remove: () => deleteUnneededSave(aws, save, { saves, running, unwanted, now }),
     })),
-    ...decideOrphans(context, snapshots, { images: saves.flatMap(({ images }) => images), now }),
+    ...(unwanted.length ? [] : decideOrphans(context, snapshots, { images, now })),
   ]
 }
 

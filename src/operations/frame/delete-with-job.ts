@@ -6,7 +6,7 @@ import { describeRemains, mayCostMoney } from '../../decisions/failures/remainin
 import type { ClusterSpec } from '../../decisions/settings/spec.ts'
 import { viewOf } from '../../decisions/state/cluster-view.ts'
 import { describeDoubt, doubtMarkdown } from '../../decisions/state/doubt.ts'
-import { NEVER, timeFrom } from '../../decisions/state/expiry.ts'
+import { BACKSTOP_SECONDS, NEVER, neverExpires, timeFrom, UNLIMITED } from '../../decisions/state/expiry.ts'
 import { tagKeys, timeTag } from '../../decisions/state/tags.ts'
 import {
   findAll,
@@ -24,6 +24,7 @@ import { credentialHint } from '../../platform/aws/credential-hints.ts'
 import { credentialFault } from '../../platform/aws/errors.ts'
 import { callerIdentity } from '../../platform/aws/identity.ts'
 import { findInstances } from '../../platform/aws/instances.ts'
+import { migrateView } from '../../platform/aws/migrate-view.ts'
 import { type JobRecord, states } from '../../platform/github/job-files.ts'
 import { sourceFor } from '../../platform/machines/find-machines.ts'
 import type { ActionIo } from '../../runtime/define-action.ts'
@@ -109,6 +110,7 @@ function describeExpiry({ machines }: JobRecord, { state }: Pick<ActionIo, 'stat
   const expiry = states.expiry.get({ state }) ?? ''
   if (Date.parse(expiry) === NEVER)
     return `It is protected, so it doesn’t expire. To delete it with all of its data, run ${step('teardown', { protect: false })}.`
+  if (Date.parse(expiry) === UNLIMITED) return `It doesn’t expire. To delete it, run ${step('teardown')}.`
   const when = `at ${expiry || 'the end of its ttl'}`
   const end = sourceFor({ machines }).isCharged
     ? `Its running machines shut down ${when}. A load balancer and the disks of stopped machines cost money until they are deleted.`
@@ -153,8 +155,8 @@ export async function reportRunningCluster(
   const found = await findAll(aws, { cluster })
   const residue = namesByKind(found)
   if (!listResidue(residue).length) return log.info(`the run ${how}, and ${cluster} has no resources`)
-  const latest = viewOf(cluster, found).expiresAt
-  const to = latest || timeFrom(clock.now(), spec.ttl)
+  const latest = (await migrateView(aws, viewOf(cluster, found))).expiresAt
+  const to = latest || timeFrom(clock.now(), spec.ttl ?? BACKSTOP_SECONDS)
   const until = timeTag(to)
   if (how === 'was interrupted')
     await tagFound(
@@ -162,9 +164,9 @@ export async function reportRunningCluster(
       found.filter(({ kind }) => kind !== machines),
       { ...permitExpiry({ from: to, to }).tags, [tagKeys.cancelledAt]: timeTag(clock.now()) },
     )
-  if (latest === NEVER)
+  if (neverExpires(latest))
     return log.warning(
-      `The run ${how}. ${cluster} is protected, so its resources are kept: ${formatCounts(residue)}.`,
+      `The run ${how}. ${cluster} ${latest === NEVER ? 'is protected' : 'has no ttl'}, so its resources are kept: ${formatCounts(residue)}.`,
     )
   const resources = formatCounts(residue)
   const costs = await isCharged(aws, cluster, found)

@@ -10,14 +10,13 @@ import { parseSettings, parseStored } from '../../decisions/settings/kept-settin
 import { settingsError } from '../../decisions/settings/settings.ts'
 import { defaults } from '../../decisions/settings/spec.ts'
 import { describeStalePruning, findLostPolicies } from '../../decisions/state/applied.ts'
-import { NEVER } from '../../decisions/state/expiry.ts'
-import { timeTag } from '../../decisions/state/tags.ts'
 import { assertClusterExists } from '../../phases/known-clusters.ts'
+import { reportLifetime } from '../../phases/lifetime/report-lifetime.ts'
 import { checkUnfinished, type Tolerance } from '../../phases/unfinished.ts'
 import { currentCloud } from '../../platform/aws/cloud.ts'
 import type { DeferredAbort } from '../../runtime/defer-abort.ts'
 import type { ActionIo } from '../../runtime/define-action.ts'
-import { settingOf, step } from '../../runtime/next-step.ts'
+import { step } from '../../runtime/next-step.ts'
 import type { MeasuredChange } from '../../verify/measure-change.ts'
 import type { Finding } from '../../verify/report/report.ts'
 import type { Verification } from '../../verify/verify-run.ts'
@@ -125,7 +124,8 @@ export async function planOperation<Options, Planned extends Plan>(
 export const numbered = (steps: readonly string[]): string[] => steps.map((text, at) => `${at + 1}. ${text}`)
 
 /** Logs each setting that the run changes, with who gets it, and the new expiry. */
-export function reportChanges({ changes, clock, log, spec }: Context): void {
+export function reportChanges(context: Context): void {
+  const { changes, log, spec } = context
   if (!changes) return
   const { clusterName: cluster } = spec
   if (changes.view.disagreement) log.info(`${cluster}: ${changes.view.disagreement}`)
@@ -133,18 +133,7 @@ export function reportChanges({ changes, clock, log, spec }: Context): void {
   if (changes.unapplied.length) log.warning(describeUnapplied(cluster, changes.unapplied))
   if (spec.backupKeep !== defaults()['backup-keep'] && 'backup-keep' in changes.chosen && !spec.backupTo)
     log.warning('backup-keep has no effect without backup-to')
-  const { formerExpiry: from = 0, expiresAt: to = from } = changes
-  const before =
-    from === NEVER
-      ? 'is no longer protected'
-      : `${from <= clock.now() ? 'expired' : 'was due to expire'} at ${timeTag(from)}`
-  if (to === NEVER)
-    log.notice(
-      `${cluster} is protected. Regardless of its ttl, it can’t be deleted until a run sets ${settingOf('protect', false)}`,
-    )
-  else if (to < from)
-    log.warning(`${cluster} ${before}. With the new ttl, it expires earlier, at ${timeTag(to)}`)
-  else if (to > from) log.notice(`${cluster} ${before}. With the new ttl, it expires at ${timeTag(to)}`)
+  reportLifetime(context)
 }
 
 /** Warns where the servers act on something else than the stored settings say. */

@@ -1,6 +1,6 @@
 import type { ClusterSpec } from '../../decisions/settings/spec.ts'
 import { asOfValue } from '../../decisions/state/as-of.ts'
-import { NEVER } from '../../decisions/state/expiry.ts'
+import { NEVER, neverExpires } from '../../decisions/state/expiry.ts'
 import { timeTag } from '../../decisions/state/tags.ts'
 import { compact } from '../../runtime/compact.ts'
 import { table } from '../../runtime/markdown-table.ts'
@@ -26,13 +26,16 @@ export function usageMarkdown(
   const lifted = isProtected ? ' --protect=false' : ''
   const policies = policiesFor(spec, { expiresAt, isCharged })
   const despite = isProtected ? 'remove its protection, ' : ''
+  const hasExpiry = !neverExpires(expiresAt)
   const rows = [
     ['connect', command('kubeconfig', ' -- kubectl get nodes'), policies.connect],
-    [
-      `${despite}replace any lost machines, and let it expire a day from now`,
-      command('up', `${lifted} --ttl 1d`),
-      policies.extend,
-    ],
+    hasExpiry || isProtected
+      ? [
+          `${despite}replace any lost machines, and ${isProtected ? 'let it expire a day from now' : 'keep it for at least a day from now'}`,
+          command('up', `${lifted} --ttl 1d`),
+          policies.extend,
+        ]
+      : ['repair it', command('up', ''), policies.extend],
     [
       `delete it, with its data${isProtected ? ', despite its protection' : ''}`,
       command('down', lifted),
@@ -40,9 +43,9 @@ export function usageMarkdown(
     ],
   ]
   const time = timeTag(expiresAt)
-  const until = isProtected
-    ? 'is protected, so it never expires'
-    : `expires on ${time.slice(0, 10)} at ${time.slice(11, 16)} UTC`
+  const until = hasExpiry
+    ? `expires on ${time.slice(0, 10)} at ${time.slice(11, 16)} UTC`
+    : `${isProtected ? 'is protected' : 'has no ttl'}, so it never expires`
   return [
     `## Use \`${name}\``,
     `The cluster **${until}**.${isCharged ? ' It costs money until it is deleted.' : ''}`,

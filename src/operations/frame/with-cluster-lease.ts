@@ -2,6 +2,7 @@ import type { Context } from '../../context/context.ts'
 import { withLease } from '../../context/lease/with-lease.ts'
 import { openContext, regionOf } from '../../context/open-context.ts'
 import type { ClusterSpec } from '../../decisions/settings/spec.ts'
+import { BACKSTOP_SECONDS } from '../../decisions/state/expiry.ts'
 import { allNodes } from '../../decisions/state/nodes.ts'
 import { callerIdentity } from '../../platform/aws/identity.ts'
 import { type JobRecord, states } from '../../platform/github/job-files.ts'
@@ -22,7 +23,7 @@ export async function withClusterLease<Result>(
   io: LeaseIo,
   work: (context: Context, note: Note) => Promise<Result>,
 ): Promise<Result> {
-  const { onBusy, timeout, ttl } = spec
+  const { onBusy, timeout, ttl = BACKSTOP_SECONDS } = spec
   // Without a post step nothing would release the lease.
   const idleSeconds = io.hasPostStep ? ttl : 0
   const note = startRecord(spec, io)
@@ -67,7 +68,7 @@ export function startRecord(spec: ClusterSpec, { state, env }: Pick<ActionIo, 's
   let record: JobRecord = {
     clusterName: spec.clusterName,
     awsRegion: regionOf(spec.awsRegion, env),
-    ttl: spec.ttl,
+    ttl: spec.ttl ?? BACKSTOP_SECONDS,
     timeout: spec.timeout,
     teardown: 'never',
     hold: spec.holdOnFailure,

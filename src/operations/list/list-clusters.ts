@@ -25,6 +25,7 @@ import { costSoFar } from '../../phases/plan/estimate-cost.ts'
 import { findOrigin } from '../../platform/aws/cluster-origin.ts'
 import { ignoreErrors } from '../../platform/aws/errors.ts'
 import { findStackTags } from '../../platform/aws/find-setup.ts'
+import { migrateView } from '../../platform/aws/migrate-view.ts'
 import { readSettings } from '../../platform/aws/settings.ts'
 import { findBalancer } from '../../platform/balancer/find-balancer.ts'
 import { findMachines } from '../../platform/machines/find-machines.ts'
@@ -98,7 +99,7 @@ async function describe(context: ListContext, name: string, found: readonly Foun
     costSoFar(context, name),
     tryFindHold({ ...context, cluster: name }),
   ])
-  const view = withHold(viewOf(name, [...found, ...byName.found]), hold)
+  const view = withHold(await migrateView(aws, viewOf(name, [...found, ...byName.found])), hold)
   const { expiresAt, heldUntil, run, repository } = view
   const stored = parseSettings(settings ?? '{}')
   warnAboutTimers(context, view, applied)

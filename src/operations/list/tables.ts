@@ -1,6 +1,6 @@
 import { spentText } from '../../decisions/price/cost-so-far.ts'
 import { usdText } from '../../decisions/price/price.ts'
-import { NEVER } from '../../decisions/state/expiry.ts'
+import { NEVER, UNLIMITED } from '../../decisions/state/expiry.ts'
 import { timeTag } from '../../decisions/state/tags.ts'
 import type { ListedBackup } from '../../features/backups/list-backups.ts'
 import { runUrl } from '../../platform/github/run-url.ts'
@@ -90,6 +90,7 @@ function statusOf({ servers, agents, notRunning }: ListedCluster): string {
 function endOf(endsAt: number, now: number): string {
   if (Number.isNaN(endsAt)) return '-'
   if (endsAt === NEVER) return 'protected'
+  if (endsAt === UNLIMITED) return 'never'
   return endsAt > now ? `in ${roughly(endsAt - now)}` : 'expired'
 }
 

@@ -1,6 +1,6 @@
 import { inputs } from '../../decisions/settings/inputs.ts'
 import { defineOperation } from '../../entry/define-operation.ts'
-import { inputsOf } from '../../entry/inputs-of.ts'
+import { confirmTtlInput, inputsOf } from '../../entry/inputs-of.ts'
 import { costOutput } from '../../entry/outputs.ts'
 
 export const plan = defineOperation({
@@ -8,7 +8,7 @@ export const plan = defineOperation({
   name: 'Plan an RKE2 cluster',
   description: 'Shows what a run would create in your AWS account, and what it would cost. Changes nothing.',
   icon: 'map',
-  inputs: inputsOf(inputs),
+  inputs: inputsOf({ ...inputs, ...confirmTtlInput }),
   withoutName: 'plan',
   outputs: {
     'plan-path':

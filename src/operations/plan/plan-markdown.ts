@@ -1,5 +1,5 @@
 import { describeBursting, usdText } from '../../decisions/price/price.ts'
-import { NEVER } from '../../decisions/state/expiry.ts'
+import { neverExpires } from '../../decisions/state/expiry.ts'
 import { refusalsOf, type TriedCall } from '../../phases/plan/plan-permissions.ts'
 import { exceededQuotas } from '../../phases/plan/plan-quotas.ts'
 import { plain, table } from '../../runtime/markdown-table.ts'
@@ -110,7 +110,7 @@ function costTable({ cost: estimate, expiresAt }: ClusterPlan): string {
   if (!lines.length) return '### Cost: none\n\nYour own machines cost nothing in AWS.'
   const bursting = describeBursting(estimate.cost)
   return [
-    `### Cost: ${usdPerHour.toFixed(3)} USD per hour, ${usdText(usdUntilExpiry)} USD ${Date.parse(expiresAt) === NEVER ? 'a month' : `until ${expiresAt}`}`,
+    `### Cost: ${usdPerHour.toFixed(3)} USD per hour, ${usdText(usdUntilExpiry)} USD ${neverExpires(Date.parse(expiresAt)) ? 'a month' : `until ${expiresAt}`}`,
     table(
       ['', { right: 'quantity' }, { right: 'USD per unit' }, { right: 'USD per hour' }],
       lines.map((line) => [

@@ -18,9 +18,6 @@ export const recover = defineOperation({
     ),
     'dry-run': dryRunInput.describe('Only show the plan, and what would be lost.'),
     ...verifyInputs,
-  }).refine((given) => [undefined, given['cluster-name']].includes(given.confirm), {
-    path: ['confirm'],
-    error: 'must be the name of the cluster',
   }),
   outputs: {
     ...clusterOutputs,

@@ -39,10 +39,7 @@ export const scale = defineOperation({
       ),
     },
     { measuresChange: true },
-  ).refine((given) => [undefined, given['cluster-name']].includes(given.confirm), {
-    path: ['confirm'],
-    error: 'must be the name of the cluster',
-  }),
+  ),
   outputs: {
     ...clusterOutputs,
     ...reportOutputs,

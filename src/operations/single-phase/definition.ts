@@ -8,7 +8,7 @@ import {
   type OperationDefinition,
   runInFrame,
 } from '../../entry/define-operation.ts'
-import { inputsOf } from '../../entry/inputs-of.ts'
+import { confirmTtlInput, inputsOf } from '../../entry/inputs-of.ts'
 import { clusterOutputs, costOutput, failureOutput, nameOutput } from '../../entry/outputs.ts'
 import { cloudInput } from '../../features/local/decisions/local-settings.ts'
 import type { ActionIo } from '../../runtime/define-action.ts'
@@ -54,7 +54,7 @@ export const inviteMachines = defineOperation({
     name: 'invite',
     position: 140,
     summary: 'Print the commands that join your own machines to a cluster.',
-    examples: ['invite berlin --topology edge --ttl 30d'],
+    examples: ['invite berlin --topology edge'],
     word: 'cluster-name',
   },
 })
@@ -68,6 +68,7 @@ export const provisionNodes = defineOperation({
   inputs: inputsOf({
     ...cloudInput,
     ...inputsFor('on-cluster', 'provision-nodes'),
+    ...confirmTtlInput,
     teardown: choice('never', 'on-failure', 'always', 'config')
       .optional()
       .describe(

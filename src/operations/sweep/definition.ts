@@ -16,7 +16,7 @@ export const sweep = defineOperation({
       .prefault('')
       .meta({ valueName: 'NAMES' })
       .describe(
-        'Names of saved clusters to delete now, even if they have not expired. Their copies keep running.',
+        'Names of saved clusters to delete now, even if they have not expired. Their copies keep running. The sweep then deletes nothing else.',
       ),
     'dry-run': dryRunInput.describe('Only show what would be deleted.'),
   }),

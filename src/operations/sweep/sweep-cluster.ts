@@ -40,6 +40,7 @@ import { fetchScope, planDoubtful, prepareDeletion, removeCluster } from '../../
 import { findOrigin } from '../../platform/aws/cluster-origin.ts'
 import { findInstances } from '../../platform/aws/instances.ts'
 import type { Leftover } from '../../platform/aws/leftover.ts'
+import { migrateView } from '../../platform/aws/migrate-view.ts'
 import { ssmRunner } from '../../platform/nodes/ssm-runner.ts'
 import { failuresOf, firstLineOf, hintOf, messageOf, UserError } from '../../runtime/errors.ts'
 import { OUTCOME } from '../../runtime/events.ts'
@@ -113,7 +114,7 @@ async function sweepOne(
   const { aws, clock, dryRun } = context
   const { found, failedSearches } = await tryFindAll(aws, { cluster: name }, allKinds)
   const record = { kind: { name: 'records' }, resources: listed.filter(({ id }) => isDeletionRecord(id)) }
-  const cluster = viewOf(name, [...found, record])
+  const cluster = await migrateView(aws, viewOf(name, [...found, record]))
   const { exists, isProtected } = cluster
   assertNoHoldHidden(cluster, failedSearches, clock.now())
   if (!exists) {

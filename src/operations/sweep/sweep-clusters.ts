@@ -41,14 +41,22 @@ export interface Sweep {
   readonly failures: readonly unknown[]
 }
 
+async function deleteSaves(context: SweepContext): Promise<Sweep> {
+  const failures: unknown[] = []
+  const images = await sweepImages(context, failures)
+  return { clusters: [], leases: [], images, roles: [], doubtful: [], failures }
+}
+
 /**
  * Deletes every expired cluster of the region and those of pull requests that are too old, and marks those that have no expiry.
  * All clusters are swept at the same time, so that one which is stuck delays no other.
+ * With `unwanted` it deletes only those saved clusters.
  * @throws UserError when no AWS service answers
  */
 export async function sweep(context: SweepContext): Promise<Sweep> {
   // The report is not awaited, because deleting resources that cost money comes first.
   void reportCaller(context).catch(() => undefined)
+  if (context.unwanted?.length) return await deleteSaves(context)
   // Hybrid nodes can only be listed by cluster.
   const kinds = allKinds.filter((kind) => kind !== hybridNodes)
   const { found, failedSearches } = await tryFindAll(context.aws, {}, kinds)

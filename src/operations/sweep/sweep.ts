@@ -40,7 +40,7 @@ export async function runSweep(
   output('report', JSON.stringify(clusters.map(toReport)))
   output('images', JSON.stringify(images.map(imageToReport)))
   output('doubtful', JSON.stringify(swept.doubtful))
-  await io.summary(sweepMarkdown(swept, dryRun))
+  await io.summary(sweepMarkdown(swept, dryRun, unwanted.length > 0))
   if (failures.length) throw new AggregateError(failures)
 }
 
@@ -76,6 +76,7 @@ const IMAGE_COLUMNS = ['image', 'content', 'result', 'reason', { right: 'GiB' },
 export function sweepMarkdown(
   { clusters, leases, images, roles, doubtful }: Omit<Sweep, 'failures'>,
   dryRun: boolean,
+  onlySaves = false,
 ): string {
   const title = `## Sweep${dryRun ? ' (dry run: nothing was done)' : ''}`
   const found = clusters.length
@@ -87,7 +88,7 @@ export function sweepMarkdown(
   const baked = images.length ? [table(IMAGE_COLUMNS, images.map(imageRow))] : []
   const strays = roles.length ? [`Expired, and not part of a cluster: ${roles.map(plain).join(', ')}`] : []
   const doubts = doubtful.length ? [doubtMarkdown(doubtful)] : []
-  return [title, found, ...lapsed, ...strays, ...baked, ...doubts].join('\n\n')
+  return [title, ...(onlySaves ? [] : [found]), ...lapsed, ...strays, ...baked, ...doubts].join('\n\n')
 }
 
 const imageRow = ({ id, content, why, gib, spent, ...swept }: SweptImage) =>

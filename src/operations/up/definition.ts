@@ -1,7 +1,7 @@
 import { inputs } from '../../decisions/settings/inputs.ts'
 import { jobStatusInput } from '../../decisions/settings/lifetime.ts'
 import { defineOperation, endJob, runInFrame } from '../../entry/define-operation.ts'
-import { inputsOf } from '../../entry/inputs-of.ts'
+import { confirmTtlInput, inputsOf } from '../../entry/inputs-of.ts'
 import { clusterOutputs, costOutput, nameOutput, reportOutputs } from '../../entry/outputs.ts'
 import { cloudInput } from '../../features/local/decisions/local-settings.ts'
 import { verifyInputs, waitForInput } from '../../verify/verify-inputs.ts'
@@ -13,7 +13,14 @@ export const cluster = defineOperation({
   description:
     'Creates and tests an RKE2 cluster with Cilium: on the runner without an account, or highly available on AWS without SSH.',
   icon: 'layers',
-  inputs: inputsOf({ ...cloudInput, ...inputs, ...waitForInput, ...verifyInputs, ...jobStatusInput }),
+  inputs: inputsOf({
+    ...cloudInput,
+    ...inputs,
+    ...confirmTtlInput,
+    ...waitForInput,
+    ...verifyInputs,
+    ...jobStatusInput,
+  }),
   withoutName: 'create',
   outputs: {
     ...nameOutput,

@@ -1,5 +1,6 @@
 import type { Context } from '../../context/context.ts'
 import { protectedCluster } from '../../context/destroy.ts'
+import { assertLifetimeChosen } from '../../context/resolve-lifetime.ts'
 import type { KnownSettings } from '../../decisions/settings/kept-settings.ts'
 import { clustersIn, NEVER } from '../../decisions/state/expiry.ts'
 import type { ClusterNodes } from '../../decisions/state/nodes.ts'
@@ -49,6 +50,7 @@ export const upPlanner: Planner<unknown, UpPlan> = {
       throw protectedCluster(spec.clusterName)
     if (changes?.progress === 'new' && !changes.stored && !nodes.servers.length)
       await checkName(context, chosen)
+    assertLifetimeChosen(context)
     if (spec.backupTo) await assertBucketExists(context)
     const wasRestored = !restore && 'restore-from' in chosen
     if (wasRestored)
@@ -57,7 +59,6 @@ export const upPlanner: Planner<unknown, UpPlan> = {
       )
     const isNew = changes?.progress !== 'started'
     const images = await planImages(context)
-    lifecycleFor(spec).warnOfLifetime?.(context)
     return { steps: [], restore, copy, isNew, images, mayDelete: !wasRestored }
   },
 }

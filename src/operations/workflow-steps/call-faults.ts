@@ -1,5 +1,6 @@
 import type { InputError, Settings } from '../../decisions/settings/settings.ts'
-import { readConfig, specOf } from '../../decisions/settings/spec.ts'
+import { readConfig } from '../../decisions/settings/spec.ts'
+import { BACKSTOP_SECONDS } from '../../decisions/state/expiry.ts'
 import { compact } from '../../runtime/compact.ts'
 import { step } from '../../runtime/next-step.ts'
 import { isText, textOrFile } from '../../runtime/read-text-file.ts'
@@ -60,7 +61,7 @@ function liftedBounds(
   { isUnreviewed, isUnseen }: { isUnreviewed: boolean; isUnseen: boolean },
 ): InputError[] {
   const isTemporary = teardown === 'always'
-  const longest = isUnreviewed ? (ttl ?? (isTemporary ? specOf({}).ttl : undefined)) : undefined
+  const longest = isUnreviewed ? (ttl ?? (isTemporary ? BACKSTOP_SECONDS : undefined)) : undefined
   return compact([
     settings.protect &&
       (isTemporary || longest !== undefined || (isUnseen && ttl !== undefined)) && {

@@ -27,6 +27,7 @@ export const checkInputs = defineOperation({
     config:
       'With `cloud: local`, the path of a copy of `config` without the settings that only apply on AWS. Empty if there are no such settings.',
     'logs-of': 'The value of `logs-of` in `config`.',
+    ttl: '`4h` with `teardown: always`, unless `ttl` or `config` sets a lifetime. Otherwise empty.',
     deadline: 'When, in UTC, the job’s verification and command must end, to leave time for a diagnosis.',
     ...failureOutput,
   },

@@ -1,5 +1,7 @@
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
+import { durationText } from '../../decisions/settings/kept-settings.ts'
+import { BACKSTOP_SECONDS } from '../../decisions/state/expiry.ts'
 import { timeTag } from '../../decisions/state/tags.ts'
 import { isShortSecret } from '../../decisions/values/redact-values.ts'
 import { writeYaml } from '../../decisions/values/write-yaml.ts'
@@ -19,7 +21,7 @@ const COMMAND_ENDS_MS = 55 * 60_000
 /** Sets what the later steps of a reusable workflow need, once its inputs are valid. */
 export async function prepareJob(
   call: CallInputs,
-  io: ActionIo<'config' | 'logs-of' | 'deadline'>,
+  io: ActionIo<'config' | 'logs-of' | 'deadline' | 'ttl'>,
 ): Promise<void> {
   const { cloud, speed, config, teardown = 'on-failure' } = call
   const { clock, env, log, output, signal, tempDirectory } = io
@@ -31,6 +33,9 @@ export async function prepareJob(
   output('deadline', timeTag(deadline))
   // Only cluster-local has a speed, and its cluster ends with the job.
   jobFiles.call.write(env, { deadline, teardown: speed ? 'always' : teardown })
+  // A later job deletes the cluster, so provision-nodes doesn't know that it is meant to be short.
+  if (teardown === 'always' && (call.ttl ?? settings.ttl) === undefined)
+    output('ttl', durationText(BACKSTOP_SECONDS))
   output('logs-of', (settings['logs-of'] ?? []).join(', '))
   if (speed && !cloud)
     log.notice(

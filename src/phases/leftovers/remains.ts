@@ -11,6 +11,7 @@ import { tagKeys, timeOfTag } from '../../decisions/state/tags.ts'
 import { credentialFault } from '../../platform/aws/errors.ts'
 import { findInstances, type TaggedInstance } from '../../platform/aws/instances.ts'
 import { volumesBy } from '../../platform/aws/leftovers.ts'
+import { migrateView } from '../../platform/aws/migrate-view.ts'
 import { failuresOf, UserError } from '../../runtime/errors.ts'
 import { balancers, classicBalancers } from '../balancer/balancer-leftovers.ts'
 import {
@@ -53,7 +54,10 @@ export async function findRemains(
     [...(instances ?? []), ...before].map(({ id, tags }) => [id, tags[tagKeys.expiresAt]]),
   )
   return {
-    cluster: viewOf(cluster, [...found, { kind: { name: 'records' }, resources: record.parts }]),
+    cluster: await migrateView(
+      aws,
+      viewOf(cluster, [...found, { kind: { name: 'records' }, resources: record.parts }]),
+    ),
     byKind: namesByKind(found),
     names: listResidue(namesByKind(found)),
     machines: (instances ?? []).map(({ id, state, node }) => ({

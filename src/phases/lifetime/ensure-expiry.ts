@@ -1,6 +1,6 @@
 import type { ClusterRef, Context } from '../../context/context.ts'
 import { permitExpiry, type Reason } from '../../context/destroy.ts'
-import { readExpiry } from '../../context/ownership.ts'
+import { ownership, readExpiry } from '../../context/ownership.ts'
 import { askServers } from '../../context/running-versions.ts'
 import { findStaleTimer } from '../../decisions/state/applied.ts'
 import { type ClusterView, viewOf, withHold } from '../../decisions/state/cluster-view.ts'
@@ -39,7 +39,8 @@ async function ensureExpiry(
   } = {},
 ): Promise<number> {
   const { aws, changes, clock, log, spec } = context
-  const { latest: from, isUniform } = await readExpiry(context, await context.nodes(), view)
+  const { latest, isUniform } = await readExpiry(context, await context.nodes(), view)
+  const from = latest ?? (await ownership(context, view)).expiresAt
   const requested = changes?.expiresAt ?? from
   const to = workingExpiry({ current: from, now: clock.now(), ttl: spec.ttl }, requested)
   if (to === from && isUniform && !staleTimer) return to
@@ -47,7 +48,7 @@ async function ensureExpiry(
   if (found.every(({ resources }) => !resources.length)) return to
   if (to !== requested)
     log.warning(
-      `${spec.clusterName} would have expired during this run, so its expiry was extended to ${timeTag(to)}. To let it expire a day from now, run ${step('cluster', { ttl: '1d' })}`,
+      `${spec.clusterName} would have expired during this run, so its expiry was extended to ${timeTag(to)}. To keep it for a day from now, run ${step('cluster', { ttl: '1d' })}`,
     )
   const by = ['ttl', 'protect'].find((name) => name in (changes?.chosen ?? {}))
   const faults = await keepUntil(context, {
@@ -70,7 +71,7 @@ export async function confirmExpiry(context: Context): Promise<number> {
   // No server could be asked at the start of the run.
   if (changes && (changes.progress === 'started' || changes.mayHaveRun) && !changes.applied.length) {
     const nodes = await context.nodes()
-    const view = { ...changes.view, expiresAt: (await readExpiry(context, nodes)).latest }
+    const view = { ...changes.view, expiresAt: (await readExpiry(context, nodes)).latest ?? Number.NaN }
     return ensureExpiry(context, {
       report,
       staleTimer: findStaleTimer(view, await askServers(context, nodes, findApplied())),
@@ -89,8 +90,8 @@ export async function withExpiryExtended(context: Context, work: () => Promise<v
     ? findStaleTimer(await withAllHolds(context, changes.view), changes.applied)
     : undefined
   let expiresAt = await ensureExpiry(context, { view: changes?.view, staleTimer })
-  // Only a step with the input `ttl` knows the former expiry.
-  if (expiresAt === NEVER && changes?.formerExpiry !== undefined && 'ttl' in changes.chosen)
+  // Only a step with the input `ttl` has these.
+  if ((changes?.expiresAt ?? changes?.formerExpiry) === NEVER && 'ttl' in (changes?.chosen ?? {}))
     log.warning(
       `ttl has no effect, because ${spec.clusterName} is protected and never expires. To let it expire, set ${settingOf('protect', false)} too`,
     )

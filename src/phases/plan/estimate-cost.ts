@@ -20,7 +20,7 @@ import {
   machinesByType,
 } from '../../decisions/price/price.ts'
 import { priceListRegion } from '../../decisions/price/price-list.ts'
-import { NEVER } from '../../decisions/state/expiry.ts'
+import { neverExpires } from '../../decisions/state/expiry.ts'
 import { tagKeys, timeOfTag } from '../../decisions/state/tags.ts'
 import { type AwsClients, priceListClient } from '../../platform/aws/clients.ts'
 import { awsCode } from '../../platform/aws/errors.ts'
@@ -67,7 +67,7 @@ export async function estimateCost(context: Context, chosen?: Choice): Promise<E
     return {
       cost: costOf(
         priced,
-        expiresAt === NEVER ? HOURS_A_MONTH : Math.max(0, expiresAt - clock.now()) / 3_600_000,
+        neverExpires(expiresAt) ? HOURS_A_MONTH : Math.max(0, expiresAt - clock.now()) / 3_600_000,
       ),
     }
   })

@@ -9,7 +9,7 @@ import {
 } from '../../decisions/setup/budget.ts'
 import { PULL_REQUEST_PREFIX } from '../../decisions/setup/repository.ts'
 import { endOfLimit } from '../../decisions/state/age-limit.ts'
-import { timeFrom } from '../../decisions/state/expiry.ts'
+import { BACKSTOP_SECONDS, timeFrom } from '../../decisions/state/expiry.ts'
 import { allNodes, type ClusterNodes } from '../../decisions/state/nodes.ts'
 import { timeTag } from '../../decisions/state/tags.ts'
 import { findOrigin } from '../../platform/aws/cluster-origin.ts'
@@ -72,7 +72,7 @@ async function warnAboutAge(
     ? await findOrigin(aws, spec.clusterName).catch(() => undefined)
     : undefined
   const end = endOfLimit(origin?.createdAt || now, budget)
-  const expiresAt = changes?.expiresAt ?? changes?.formerExpiry ?? timeFrom(now, spec.ttl)
+  const expiresAt = changes?.expiresAt ?? changes?.formerExpiry ?? timeFrom(now, spec.ttl ?? BACKSTOP_SECONDS)
   if (expiresAt > end)
     log.warning(
       `regardless of ttl and protect, the sweep deletes the cluster of a pull request after ${budget.hours} hours, in this case from ${timeTag(end)}. The stack’s parameter PullRequestHours changes that`,

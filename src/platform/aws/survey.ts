@@ -8,6 +8,7 @@ import { findActivations, findHybridNodes } from './hybrid-nodes.ts'
 import { findInstances, type TaggedInstance } from './instances.ts'
 import type { Leftover, Search } from './leftover.ts'
 import { findInterfaces, findVolumes } from './leftovers.ts'
+import { migrateView } from './migrate-view.ts'
 import { findEndpoints, findGateways, findRouteTables, findSubnets, findVpcs } from './network-leftovers.ts'
 import { ownInstanceProfile } from './own-instance-profile.ts'
 import { listParameters, parameterTags } from './parameters.ts'
@@ -63,11 +64,9 @@ export async function surveyCluster(
       resources: await kind.find(aws, { cluster }),
     })),
   )
+  const found = settled.flatMap((one) => (one.status === 'fulfilled' ? one.value : []))
   return {
-    view: viewOf(
-      cluster,
-      settled.flatMap((one) => (one.status === 'fulfilled' ? one.value : [])),
-    ),
+    view: await migrateView(aws, viewOf(cluster, found)),
     failures: settled.flatMap((one): unknown[] => (one.status === 'rejected' ? [one.reason] : [])),
   }
 }

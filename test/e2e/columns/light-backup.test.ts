@@ -57,7 +57,7 @@ test('a backup is proven in an isolated cluster, and its bare snapshot replaces 
     'us-west-2',
   )
   await bucket.demandKey()
-  await act('cluster', 'prod', { ...SMALL, 'cluster-cidr': '10.50.0.0/16' })
+  await act('cluster', 'prod', { ...SMALL, ttl: '4h', 'cluster-cidr': '10.50.0.0/16' })
   const secret = { apiVersion: 'v1', kind: 'Secret', metadata: { name: 'shop' }, data: { a: btoa('b') } }
   await onNode(cloud, 'prod-server-1', `echo '${JSON.stringify(secret)}' | ${KUBECTL} apply -f -`)
   await act('backup', 'prod', { 'backup-to': 's3://acme', 'backup-every': '1m' })
@@ -90,7 +90,13 @@ test('a backup is proven in an isolated cluster, and its bare snapshot replaces 
   }
   writeFileSync(files['restore-from'], await bucket.get(first))
   writeFileSync(files['restore-token-file'], token)
-  const replacement = { isolate: 'false', agents: '1', 'backup-to': 's3://acme', 'backup-every': '6h' }
+  const replacement = {
+    isolate: 'false',
+    ttl: '4h',
+    agents: '1',
+    'backup-to': 's3://acme',
+    'backup-every': '6h',
+  }
   expect(await restoreTwice('prod', { ...SMALL, ...files, ...replacement })).toMatch(
     /saved and read back.*nothing is missing/s,
   )

@@ -43,7 +43,7 @@ async function ageCertificates() {
 }
 
 test('a cluster is listed, grows, shrinks, and renews its certificates node after node', async () => {
-  await act('cluster', { servers: '1', agents: '1', profile: 'quick', 'api-access': 'none' })
+  await act('cluster', { ttl: '4h', servers: '1', agents: '1', profile: 'quick', 'api-access': 'none' })
   expect(await act('list')).toMatch(/day-two/)
   await act('scale', { agents: '2' })
   expect(Object.keys(await machines(cloud))).toHaveLength(3)

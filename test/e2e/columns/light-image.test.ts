@@ -5,7 +5,7 @@ import { onNode } from '../run-command.ts'
 
 // Writes files that an image may contain to a machine, before RKE2 starts.
 const NODE = 'image-server-1'
-const inputs = { 'cluster-name': 'image', servers: '1', agents: '0' }
+const inputs = { 'cluster-name': 'image', ttl: '4h', servers: '1', agents: '0' }
 const DROP_IN = '/etc/rancher/rke2/config.yaml.d/50-own.yaml'
 const OLD_DATA = '/var/lib/rancher/rke2/server/db/etcd/member'
 

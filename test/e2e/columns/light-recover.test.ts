@@ -26,7 +26,11 @@ async function act(action: string, inputs: Record<string, string>, code: number)
 }
 
 test('two of five servers survive: the cluster continues from the newer one, also after a kill, and its agent follows', async () => {
-  await act('cluster', { ...NAMED, servers: '5', agents: '1', checks: 'etcd', 'api-access': 'none' }, 0)
+  await act(
+    'cluster',
+    { ...NAMED, ttl: '4h', servers: '5', agents: '1', checks: 'etcd', 'api-access': 'none' },
+    0,
+  )
   await onNode(cloud, 'five-server-2', '/usr/local/bin/rke2-killall.sh')
   await onNode(cloud, 'five-server-4', `until echo '${LATE}' | ${KUBECTL} apply -f -; do sleep 1; done`)
   await ec2(cloud).send(new TerminateInstancesCommand(await servers(1, 3)))

@@ -40,6 +40,7 @@ const argumentsOf = async (node: string): Promise<string[]> =>
 test('a user’s settings, registries and manifests are in effect, in a VPC without internet access', async () => {
   const closed = {
     'cluster-name': 'own',
+    ttl: '4h',
     servers: '1',
     agents: '1',
     'min-zones': '1',

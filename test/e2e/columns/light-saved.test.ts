@@ -22,7 +22,7 @@ const KUBECTL = '/var/lib/rancher/rke2/bin/kubectl --kubeconfig /etc/rancher/rke
 const onServer = (...commands: string[]) => onNode(cloud, 'demo-server-1', ...commands)
 
 test('a cluster survives a killed save, is saved and deleted, and its copy has its data and grows', async () => {
-  await act('cluster', { 'cluster-name': 'demo', servers: '1', agents: '1', ...QUICK })
+  await act('cluster', { 'cluster-name': 'demo', ttl: '4h', servers: '1', agents: '1', ...QUICK })
   await onServer(
     `${KUBECTL} create configmap stock --from-literal=apples=7 --dry-run=client -o yaml | ${KUBECTL} apply -f -`,
     'echo 4000000000 >/var/lib/rke2-action/expires-at',

@@ -61,7 +61,7 @@ const act = async (action: string, inputs: Record<string, string>) => {
   if (exitCode !== 0) throw new Error(`${action} ended with ${exitCode}`)
 }
 try {
-  const size = { servers: '3', agents: '1', wireguard: 'false' }
+  const size = { ttl: '4h', servers: '3', agents: '1', wireguard: 'false' }
   await act('cluster', { ...size, 'channel-url': channelUrl, 'artifact-url': artifactUrl })
   await act('teardown', {})
 } finally {

@@ -9,7 +9,12 @@ export const LOST_KEY = `the parameter ${BACKUP_KEY} was deleted or replaced, so
 export const RESCUE =
   'To restore an earlier backup, you need your copy of that key, or the cluster’s token as restore-token-file.'
 
-export const backupSecrets = z.object({ token: z.string(), settings: z.string(), registries: z.string() })
+export const backupSecrets = z.object({
+  token: z.string(),
+  settings: z.string(),
+  registries: z.string(),
+  isProtected: z.boolean().optional(),
+})
 export type BackupSecrets = z.output<typeof backupSecrets>
 
 export const digest = (text: string) => createHash('sha256').update(text).digest()

@@ -4,6 +4,7 @@ import type { Settings } from '../../../decisions/settings/settings.ts'
 import { defaults } from '../../../decisions/settings/spec.ts'
 import { chosenMachines } from '../../../decisions/settings/topology.ts'
 import { withoutBucket } from '../../../decisions/settings/without-bucket.ts'
+import { BACKSTOP_SECONDS } from '../../../decisions/state/expiry.ts'
 import type { BackupSecrets } from './backup-secrets.ts'
 import type { BackupSnapshot } from './restore-faults.ts'
 
@@ -38,13 +39,13 @@ const OF_WORKLOADS: readonly InputName[] = [
 
 /**
  * The settings of a restored cluster: the user's, then those of the original. The original's location, access rules and backup destination are not inherited.
- * @param target the name of the new cluster, and the stored settings of a lost one that it replaces
+ * @param target the name of the new cluster, the stored settings of a lost one that it replaces, and whether that one has run
  */
 export function restoredSettings(
   { place, content, record }: Pick<BackupSnapshot, 'place' | 'content' | 'record'>,
-  { settings, registries }: Omit<BackupSecrets, 'token'>,
+  { settings, registries, isProtected }: Omit<BackupSecrets, 'token'>,
   chosen: Partial<Settings>,
-  target: { name: string; lost: KnownSettings },
+  target: { name: string; lost: KnownSettings; hasRun: boolean },
 ): KnownSettings {
   const isolate = chosen.isolate ?? true
   const original = withoutBucket({ ...parseSettings(settings), registries })
@@ -56,13 +57,20 @@ export function restoredSettings(
       !replaced.includes(name) &&
       (entries[name].only?.machines ?? machines) === machines,
   )
-  // Defaults that delete. A lower number is not inherited, as the user may have raised it since the snapshot.
-  const isSuccessor = record?.cluster === target.name && !('ttl' in target.lost)
-  const raised = (isolate ? [] : ['backup-keep', ...(isSuccessor ? ['ttl'] : [])]).filter(
-    (name) => Number(original[name]) > Number(target.lost[name] ?? defaults()[name]),
+  const isReplacement = !isolate && record?.cluster === target.name
+  // The tags of a lost cluster's remaining resources are more recent than its snapshot.
+  const inheritsProtection = isReplacement && isProtected && !target.hasRun && chosen.teardown !== 'always'
+  // Settings that delete. A lower number is not inherited, as the user may have raised it since the snapshot.
+  const lowest = {
+    ...(!isolate && { 'backup-keep': target.lost['backup-keep'] ?? defaults()['backup-keep'] }),
+    ...(isReplacement && !isProtected && !('ttl' in target.lost) && { ttl: BACKSTOP_SECONDS }),
+  }
+  const raised = Object.entries(lowest).flatMap(([name, value]) =>
+    Number(original[name]) > Number(value) ? name : [],
   )
   return {
     ...Object.fromEntries([...inherited, ...raised].map((name) => [name, original[name]])),
+    ...(inheritsProtection && { protect: true }),
     ...(isolate && { agents: 0, 'create-vpc': true }),
     ...chosen,
     ...content.ranges,

@@ -1,5 +1,6 @@
 import type { Context } from '../../../context/context.ts'
 import { permitBackups } from '../../../context/destroy.ts'
+import { NEVER } from '../../../decisions/state/expiry.ts'
 import { names } from '../../../decisions/state/names.ts'
 import type { ClusterNode } from '../../../decisions/state/nodes.ts'
 import { formatAge } from '../../../decisions/values/format-age.ts'
@@ -81,7 +82,8 @@ async function sealCluster(context: Context) {
     })
   log.secret(key)
   log.secret(token)
-  const sealed = sealSecrets(key, { token, registries, settings: changes?.after ?? '{}' })
+  const isProtected = (await context.nodes()).servers.some(({ expiresAt }) => expiresAt === NEVER)
+  const sealed = sealSecrets(key, { token, registries, settings: changes?.after ?? '{}', isProtected })
   // For a server that misses this change, and reads it in the next backup.
   const change = { keep: spec.backupKeep, configuredAt: clock.now() }
   return {

@@ -29,7 +29,7 @@ import { cannotRestore, readSnapshot } from './read-snapshot.ts'
 export async function prepareRestore(given: Context, requested: Requested): Promise<Requested> {
   const source = given.spec.restoreFrom
   if (source === undefined) return requested
-  const { place, isolate, isComplete, lost } = await findEarlier(given, source)
+  const { place, isolate, isComplete, ...earlier } = await findEarlier(given, source)
   const chosen: Partial<Settings> = {
     ...(place && { isolate }),
     ...requested.chosen,
@@ -41,7 +41,7 @@ export async function prepareRestore(given: Context, requested: Requested): Prom
 
   return {
     ...requested,
-    ...(await runPhase('restore', given, (own) => checkSnapshot(own, place ?? source, chosen, lost))),
+    ...(await runPhase('restore', given, (own) => checkSnapshot(own, place ?? source, chosen, earlier))),
   }
 }
 
@@ -49,7 +49,7 @@ async function checkSnapshot(
   own: Context,
   source: string,
   chosen: Partial<Settings>,
-  lost: Partial<Settings>,
+  earlier: { lost: Partial<Settings>; hasRun: boolean },
 ) {
   const startedAt = own.clock.now()
   const snapshot = await readSnapshot(own, source)
@@ -62,7 +62,7 @@ async function checkSnapshot(
     `the snapshot is intact and the token matches: ${countObjects(kinds)} objects, RKE2 ${rke2Version}, ${formatAge((startedAt - snapshot.takenAt) / 1000)} old`,
   )
   return {
-    chosen: restoredSettings(snapshot, original, chosen, { name: own.spec.clusterName, lost }),
+    chosen: restoredSettings(snapshot, original, chosen, { name: own.spec.clusterName, ...earlier }),
     restore: { snapshot, token, startedAt },
   }
 }
@@ -97,7 +97,7 @@ async function findEarlier(context: Context, source: string) {
       `restore-from: ${cluster} already exists${place ? `, restored from ${place}` : ''}, and a restore can only create a new cluster`,
       { code: 'cluster-exists', hint: 'Choose another cluster-name. Nothing was changed.' },
     )
-  return { place, isolate: kept.isolate, isComplete, lost: kept }
+  return { place, isolate: kept.isolate, isComplete, lost: kept, hasRun: progress !== 'new' }
 }
 
 async function findSecrets(context: Context, { place, record }: BackupSnapshot): Promise<BackupSecrets> {

@@ -150,7 +150,7 @@ async function replaceScript(
         description: `${role}s of the RKE2 cluster ${cluster}`,
         limit: missing,
         expiresAt: until,
-        tags: { ...tags, [tagKeys.role]: role },
+        tags: { ...tags, [tagKeys.role]: role, [tagKeys.ttlChecked]: 'true' },
       }),
   ).catch(explainDeniedTags)
   log.secret(activation.code)

@@ -42,7 +42,6 @@ import {
   wantedMachines,
 } from './registered-machines.ts'
 import { restoreOne } from './restore-machines.ts'
-import { warnOfDefaultLifetime } from './warn-of-default-lifetime.ts'
 
 export const ownLifecycle: MachineLifecycle = {
   provision,
@@ -57,7 +56,6 @@ export const ownLifecycle: MachineLifecycle = {
       : `${name} is offline, so what the cluster installed could not be removed from it`,
   awaitedMachines,
   assertEnoughStay,
-  warnOfLifetime: warnOfDefaultLifetime,
   assertPlannable() {
     throw new UserError('machines: own: plan does not support your own machines yet', {
       code: 'plan-unsupported',
@@ -108,6 +106,7 @@ async function provision(context: Context): Promise<void> {
       ...nodeTags.get(id),
       ...ofMesh,
       ...permitExpiry({ from: expiresAt, to: expiresAt }).tags,
+      [tagKeys.ttlChecked]: 'true',
       ...(role === 'balancer' ? pairTags(context, address) : {}),
       [tagKeys.rke2Version]: rke2Version,
       [tagKeys.servers]: String(spec.servers),

@@ -6,6 +6,7 @@ import { CLUSTER, type Column, type Row, type Seen, seenIn } from '../row.ts'
 // Without WireGuard, so that pods meet on UDP 8472, which a row closes.
 export const WHOLE = {
   'cluster-name': CLUSTER,
+  ttl: '4h',
   servers: '3',
   agents: '2',
   wireguard: 'false',
