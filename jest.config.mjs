@@ -62,7 +62,7 @@ const projects = [
   ['linux', '**/*.linux.test.ts', onLinux],
   ['isolated', '**/*.isolated.test.ts', onlyNode(isolated)],
   ['dist', 'test/dist/*.test.ts', onlyNode(shared)],
-  ['flows', 'test/{compat,context,features,migrations,operations,phases}/**/*.test.ts', onlyNode(shared)],
+  ['flows', 'test/{context,features,migrations,operations,phases}/**/*.test.ts', onlyNode(shared)],
   ['unit', '**/*.test.ts', onlyNode(shared)],
 ]
 

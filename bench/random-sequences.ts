@@ -3,8 +3,6 @@ import { OPERATIONS, SAMPLE } from '../test/sequences/sample.ts'
 import { describeFailure, sequenceOf, shrink } from '../test/sequences/search.ts'
 import { loadProgram } from '../test/simulator/process/load-program.ts'
 
-export { recordReleases } from '../test/sequences/releases.ts'
-
 export { SAMPLE }
 
 /** Greedily, few seeds that together finish every operation. */
@@ -45,9 +43,7 @@ export async function playSeeds(
     if (steps.length % 50 === 0) console.error(`${steps.length} of ${seeds.length}`)
     finished.push(...(outcome.finished ?? []))
     const rules = [...new Set(outcome.violations.map(([rule]) => rule))]
-    // The sample of `npm test -- sequences` can't count on Git's history.
-    if (!rules.length && !sequenceOf(seed).steps.some((step) => 'pinned' in step))
-      covered.set(seed, outcome.covered)
+    if (!rules.length) covered.set(seed, outcome.covered)
     const isNew = rules.find((rule) => !broken.has(rule))
     for (const rule of rules) broken.set(rule, [...(broken.get(rule) ?? []), seed])
     if (isNew)

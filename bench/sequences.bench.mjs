@@ -8,7 +8,7 @@ export const title =
 
 /**
  * `--seeds N` (1,000), `--sample` (those of `npm test -- sequences`), `--first N` (the first seed), `--seed N,M` (only these, with all that its last command printed),
- * `--no-shrink`, `--source DIRECTORY` (another checkout), `--record` (writes the fixtures of earlier releases).
+ * `--no-shrink`, `--source DIRECTORY` (another checkout).
  */
 export async function measure(args) {
   const [text, flag] = [{ type: 'string' }, { type: 'boolean' }]
@@ -16,16 +16,12 @@ export async function measure(args) {
     args,
     options: {
       ...{ seeds: { ...text, default: '1000' }, first: { ...text, default: '1' }, seed: text, source: text },
-      ...{ sample: flag, 'no-shrink': flag, record: flag, json: flag },
+      ...{ sample: flag, 'no-shrink': flag, json: flag },
     },
   })
   const source = resolve(values.source ?? root)
   process.chdir(root)
   const sequences = await loadTypeScript('bench/random-sequences.ts')
-  if (values.record) {
-    await sequences.recordReleases()
-    return []
-  }
   const range = Array.from({ length: Number(values.seeds) }, (_, at) => at + Number(values.first))
   const seeds = values.sample ? sequences.SAMPLE : (values.seed?.split(',').map(Number) ?? range)
   const { seconds, steps, failed } = await sequences.playSeeds(seeds, {

@@ -12,7 +12,7 @@ import { dirname, join } from 'node:path'
 export function createOnce(folder, program, fill) {
   const path = join(folder, program)
   if (existsSync(path)) return path
-  // What earlier releases left when they were interrupted.
+  // A folder without its program would block the renaming.
   rmSync(folder, { recursive: true, force: true })
   mkdirSync(dirname(folder), { recursive: true })
   const draft = mkdtempSync(`${folder}.part-`)

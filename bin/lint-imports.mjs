@@ -15,7 +15,7 @@ const IMPORT = /(?:from|import\(?) ?'(\.[^']+)'/g
 function layerOf(file) {
   if (/^migrations\/[^/]+$/.test(file)) return highestImportedLayer(file)
   if (/\/(definition|command)\.ts$/.test(file) || !file.includes('/')) return 'entry'
-  const [first, ...rest] = file.replace(/^(features\/[^/]+|compat)\//, '').split('/')
+  const [first, ...rest] = file.replace(/^features\/[^/]+\//, '').split('/')
   return rest.length ? LAYERS.find((layer) => layer === first) : 'operations'
 }
 
@@ -156,7 +156,9 @@ const QUESTIONS = [
     what: 'whose machines these are',
     pattern: /\bisOwnMachine\b|(?:[mM]achines|instanceType)(?:'\])? [!=]== '(?:own|ec2)'|\('mi-'\)/,
     askedIn: [
-      /^platform\/machines\/|^phases\/machine-lifecycle\.ts$|^decisions\/state\/nodes\.ts$|^(compat|migrations)\//,
+      /^platform\/machines\/|^phases\/machine-lifecycle\.ts$|^decisions\/state\/nodes\.ts$|^migrations\//,
+      // Without stored settings, the machines tell which kind was chosen.
+      /^context\/infer-settings\.ts$|^decisions\/state\/guess-topology\.ts$/,
       // Rules for which settings may be combined name the setting.
       /^decisions\/settings\/|(\/decisions|^decisions\/balancer)\/[\w-]+-faults\.ts$/,
     ],

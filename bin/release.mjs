@@ -46,8 +46,11 @@ function changesFor(version) {
   return Object.entries({
     'package.json': `${JSON.stringify(manifest, null, 2)}\n`,
     'package-lock.json': `${JSON.stringify(lock, null, 2)}\n`,
-    // A pre-release doesn't create v1.
-    ...(!version.includes('-') && { 'README.md': read('README.md').replace(NO_RELEASE_NOTE, '') }),
+    // A pre-release doesn't create v1, and its changes stay unreleased.
+    ...(!version.includes('-') && {
+      'README.md': read('README.md').replace(NO_RELEASE_NOTE, ''),
+      'CHANGELOG.md': read('CHANGELOG.md').replace(/^## Unreleased$/m, `## ${version}`),
+    }),
   }).filter(([file, text]) => text !== read(file))
 }
 

@@ -135,10 +135,15 @@ jobs:
           versions=$(sed --regexp-extended --quiet 's|^refs/tags/(v[0-9]+\.[0-9]+\.[0-9]+)$|\1|p' <<<"$tags" | sort --version-sort)
           options=(--latest="$([ "$(tail -n 1 <<<"$versions")" = "$GITHUB_REF_NAME" ] && echo true || echo false)")
           [[ $version != *-* ]] || options=(--prerelease)
-          # Otherwise GitHub may compare a fix of an older version with a newer version.
-          previous=$(printf '%s\n' "$versions" "$GITHUB_REF_NAME" | sort --version-sort | sed "/^$GITHUB_REF_NAME\$/,\$d" | tail -n 1)
-          [ -z "$previous" ] || options+=(--notes-start-tag "$previous")
-          gh release create "$GITHUB_REF_NAME" release/* --verify-tag --title "$GITHUB_REF_NAME" --generate-notes "${options[@]}" --notes "\
+          heading=$version
+          [[ $version != *-* ]] || heading=Unreleased
+          # The notes are shown outside the repository, so their links get its address.
+          changes=$(awk -v wanted="## $heading" '/^## / { inside = $0 == wanted; next } inside' CHANGELOG.md |
+            sed --regexp-extended "s|\]\(([^#):][^):]*)\)|]($GITHUB_SERVER_URL/$GITHUB_REPOSITORY/blob/$GITHUB_REF_NAME/\1)|g")
+          gh release create "$GITHUB_REF_NAME" release/* --verify-tag --title "$GITHUB_REF_NAME" "${options[@]}" --notes "$changes
+
+          ### Install
+
           - Pinned: \`uses: $GITHUB_REPOSITORY@$GITHUB_SHA # $GITHUB_REF_NAME\`. The attached workflows are pinned like this.
           - Command line: \`npm install --global --allow-remote=root $GITHUB_SERVER_URL/$GITHUB_REPOSITORY/releases/download/$GITHUB_REF_NAME/rke2-action-$version.tgz\`
           - Container: \`ghcr.io/${GITHUB_REPOSITORY,,}:$version\`

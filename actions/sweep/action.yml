@@ -31,7 +31,7 @@ outputs:
   images:
     description: "Every baked image and saved cluster that was found, as a JSON list: id, content, decision (keep, remove), why, removed, gib (of its snapshots) and usd (their cost so far)."
   report:
-    description: "Every cluster that was found, as a JSON list: name, decision (keep, mark, remove), why, removed, expiresAt, run, repository, resources, usd (its cost so far) and found (its resources by kind). `fate` and `stood` are aliases of `decision` and `found`."
+    description: "Every cluster that was found, as a JSON list: name, decision (keep, mark, remove), why, removed, expiresAt, run, repository, resources, usd (its cost so far) and found (its resources by kind)."
 runs:
   using: node24
   main: ../../dist/sweep/index.js

@@ -90,8 +90,6 @@ await cli(${args})
   chmodSync(file, 0o755)
 }
 writeCliEntry('dist/cli/index.js')
-// `npm start` of earlier releases.
-writeCliEntry('dist/local-cloud/show.js', "['local', ...process.argv.slice(2)]")
 // Separate programs that keep running after their action.
 for (const name of ['heartbeat', 'session', 'verification'])
   write(`dist/${name}/index.js`, `import { ${name} } from '../index.js'\nawait ${name}()\n`)

@@ -2,7 +2,7 @@ import { RESTART_SECONDS, WRITE_GAP_SECONDS } from '../../src/verify/traffic-inp
 import type { WorkflowInput, WorkflowInputs } from './workflow-yml.ts'
 
 // The inputs of .github/workflows/cluster-*.yml. Callers depend on their types and defaults, also where the
-// workflows differ, so test/compat/workflow-inputs.test.ts holds the released ones.
+// workflows differ, so test/build/released-inputs.test.ts holds the released ones.
 
 const required = (description: string): WorkflowInput => ({ description, required: true })
 

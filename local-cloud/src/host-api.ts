@@ -84,8 +84,6 @@ export function createHostApi({
     'GET /_local-cloud/service-ranges': () => hostRoutes?.entries() ?? {},
     'GET /_local-cloud/machines': () => cloud.machines(),
     'GET /_local-cloud/resources': () => listExistingResources(world),
-    // The name in earlier releases, which keeps working.
-    'GET /_local-cloud/standing': () => listExistingResources(world),
     'GET /_local-cloud/calls': () => Object.fromEntries(world.calls),
     // Machines outside EC2: { "machine": 1, "hostname": "a" } installs one, or reinstalls it. With "script", it runs that on it as root.
     'POST /_local-cloud/site': async (request) => {

@@ -162,8 +162,6 @@ const readyOf = (port: number, { rke2, region, artifacts, setup, kubectl }: Star
   artifactUrl: `http://${MIRROR_NAME}/rke2`,
   parts: describeParts(artifacts),
   rke2,
-  // Users' older scripts read this field.
-  runsWorkloads: rke2 === 'real',
   hasHubble: !artifacts?.releases.some(needsSimulatedCilium),
   controlPlane: setup.description,
   kubectl,

@@ -1,8 +1,6 @@
 import { parseStored, type StoredSettings } from '../decisions/settings/kept-settings.ts'
-import type { ClusterView } from '../decisions/state/cluster-view.ts'
 import { names } from '../decisions/state/names.ts'
 import { type ClusterNodes, wantedOf } from '../decisions/state/nodes.ts'
-import { tagKeys } from '../decisions/state/tags.ts'
 import { BACKUP_KEY } from '../features/backups/decisions/backup-secrets.ts'
 import { unsealSecrets } from '../features/backups/platform/seal-secrets.ts'
 import { ignoreErrors } from '../platform/aws/errors.ts'
@@ -12,10 +10,6 @@ import { UserError } from '../runtime/errors.ts'
 import { settingOf, step } from '../runtime/next-step.ts'
 import type { Context } from './context.ts'
 import { askServers } from './running-versions.ts'
-
-/** Whether a cluster without stored settings has had some. Clusters from before settings were stored lack this tag on their token. */
-export const hadSettings = ({ token }: ClusterView): boolean =>
-  !token || (tagKeys.startedBy in token && !(`${tagKeys.settings}-1` in token))
 
 /** The settings and registries that the servers put into backups; undefined if they take none, or the role may not read the key of backups. */
 export async function readSettingsBack(

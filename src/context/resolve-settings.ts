@@ -1,4 +1,3 @@
-import { withEarlierSettings } from '../compat/context/earlier-settings.ts'
 import { fixedValueFaults } from '../decisions/cilium/cilium-changes.ts'
 import { changedCiliumValues } from '../decisions/cilium/cilium-settings.ts'
 import { type Desired, desiredSettings } from '../decisions/settings/desired-settings.ts'
@@ -9,15 +8,15 @@ import {
   withoutSettings,
 } from '../decisions/settings/kept-settings.ts'
 import { type InputError, settingsError } from '../decisions/settings/settings.ts'
-import type { ClusterSpec } from '../decisions/settings/spec.ts'
-import { type Applied, findLostPolicies } from '../decisions/state/applied.ts'
+import { type ClusterSpec, defaults } from '../decisions/settings/spec.ts'
+import type { Applied } from '../decisions/state/applied.ts'
 import { type ClusterView, hasEverRun } from '../decisions/state/cluster-view.ts'
 import { names } from '../decisions/state/names.ts'
 import type { ClusterNodes } from '../decisions/state/nodes.ts'
 import { isObject } from '../decisions/values/yaml-object.ts'
 import { findCopySource } from '../features/saves/context/copy-source.ts'
+import { predatesStoredSettings, settingsInTags } from '../migrations/hashed-settings.ts'
 import { ignoreErrors } from '../platform/aws/errors.ts'
-import { isDraft, PART_SIZE } from '../platform/aws/parameter-parts.ts'
 import { parameterTags, readSecret } from '../platform/aws/parameters.ts'
 import { readSettings, writeSettings } from '../platform/aws/settings.ts'
 import { surveyCluster } from '../platform/aws/survey.ts'
@@ -26,7 +25,8 @@ import { findApplied } from '../platform/nodes/find-applied.ts'
 import { findRecords } from '../platform/nodes/repair-scripts.ts'
 import { step } from '../runtime/next-step.ts'
 import type { Context } from './context.ts'
-import { hadSettings, readSettingsBack } from './lost-settings.ts'
+import { inferSettings } from './infer-settings.ts'
+import { readSettingsBack } from './lost-settings.ts'
 import { ownerTags } from './ownership.ts'
 import { readProgress, type StartProgress } from './progress.ts'
 import type { Requested } from './read-spec.ts'
@@ -42,7 +42,7 @@ export interface SettingChanges extends Omit<Desired, 'spec' | 'faults'>, Lifeti
   readonly wasProtected: boolean
   /** Names of changed values of Cilium. */
   readonly cilium: readonly string[]
-  /** The stored settings; undefined for a new cluster, and for one from before settings were stored. */
+  /** The stored settings; undefined if the cluster has none. */
   readonly stored: string | undefined
   readonly progress: StartProgress
   /** Whether a cluster that looks new may have run, as a server that would know doesn't answer. */
@@ -80,8 +80,7 @@ export async function resolveSettings(
     progress === 'started' ? askServers(context, nodes, findApplied()) : [],
     withSetupDefaults(context, { stored: own, chosen, isNew }),
   ])
-  // The value that the user gives again for a lost policy is no change.
-  const stored = withoutSettings(found, [...findLostPolicies(found, applied), ...unused])
+  const stored = withoutSettings(found, unused)
 
   const situation = { exists, restarts, names: inputs }
   const asked = desiredSettings(stored, chosen, situation)
@@ -155,7 +154,7 @@ function assertKeyInRegion(kmsKey: string | undefined, region: string): void {
     ])
 }
 
-/** What a cluster has so far: its own settings, those recovered from its tags and nodes if it never stored any, or those of the save that it is a copy of. */
+/** What a cluster has so far: its own settings, those recovered from its tags and nodes if none are stored, or those of the save that it is a copy of. */
 async function readStored(context: Context, chosen: KnownSettings) {
   const { aws, spec } = context
   const [text, nodes, { view }, recorded] = await Promise.all([
@@ -171,12 +170,17 @@ async function readStored(context: Context, chosen: KnownSettings) {
   // Agents that have outlived all servers don't prevent a restore.
   const exists = nodes.servers.length > 0 || (nodes.agents.length > 0 && !spec.restoreFrom)
   const lost =
-    exists && text === undefined && hadSettings(seen)
+    exists && text === undefined && !predatesStoredSettings(seen.token)
       ? { readBack: await readSettingsBack(context, nodes) }
       : undefined
   let stored = parseStored(text)
   if (lost?.readBack) stored = lost.readBack.stored
-  else if (exists) stored = await withEarlierSettings(context, stored, { text, nodes, tags, chosen })
+  else if (exists)
+    stored = await inferSettings(context, stored, {
+      nodes,
+      isStored: text !== undefined,
+      hints: settingsInTags(tags, [chosen, defaults()]),
+    })
   // After a run that failed before there were machines, the next one may leave out what made it fail. Invited machines may exist already.
   else if (progress === 'new' && !sourceFor(stored.settings).isInvited) stored = parseStored()
   const copy = await findCopySource(context, chosen, exists ? stored.settings : undefined)
@@ -215,12 +219,7 @@ const ciliumBefore = ({ hubble, wireguard, 'cilium-values': ciliumValues, mesh }
 export async function storeSettings(context: Context, text = context.changes?.after): Promise<void> {
   const { aws, spec, changes } = context
   if (text === undefined || changes?.areLost) return
-  const isUnchanged = text === changes?.stored && text === changes.after
-  if (
-    isUnchanged &&
-    !(text.length >= PART_SIZE && (await isDraft(aws.ssm, names.settings(spec.clusterName))))
-  )
-    return
+  if (text === changes?.stored && text === changes.after) return
   await writeSettings(aws.ssm, spec.clusterName, {
     text,
     tags: await ownerTags(context),

@@ -1,5 +1,6 @@
 import { names } from '../decisions/state/names.ts'
 import type { Tags } from '../decisions/state/tags.ts'
+import { withAgentToken } from '../migrations/shared-token.ts'
 import { readSecret, writeSecret } from '../platform/aws/parameters.ts'
 import { UserError } from '../runtime/errors.ts'
 import { step } from '../runtime/next-step.ts'
@@ -17,7 +18,7 @@ interface Tokens {
 }
 type Parameters = readonly [token: string, agentToken: string]
 
-/** The tokens of a cluster or a save. In older clusters, servers and agents share one. @throws UserError if the servers' token is missing */
+/** The tokens of a cluster or a save. @throws UserError if the servers' token is missing */
 export async function readTokens({ aws, spec }: Context, parameters: Parameters): Promise<Tokens> {
   const [token, agentToken] = await Promise.all(parameters.map((name) => readSecret(aws.ssm, name)))
   if (!token)
@@ -28,7 +29,7 @@ export async function readTokens({ aws, spec }: Context, parameters: Parameters)
           ? `Run ${step('cluster')}, which reads it back from a server.`
           : 'Save the cluster again.',
     })
-  return { token, agentToken: agentToken ?? token }
+  return withAgentToken({ token, agentToken })
 }
 
 /** The servers' token comes last, because it proves that a save is complete. */

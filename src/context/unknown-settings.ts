@@ -1,6 +1,30 @@
 import { keptNames, parseStored, unknownIn } from '../decisions/settings/kept-settings.ts'
+import { UserError } from '../runtime/errors.ts'
+import { step } from '../runtime/next-step.ts'
 import type { Context } from './context.ts'
 
 /** The settings for which `spec` has a default in the place of the cluster's value. Nothing may be taken away on their account. */
 export const unknownSettings = ({ changes }: Context): readonly string[] =>
   changes && !changes.areLost ? unknownIn(parseStored(changes.after).settings) : keptNames
+
+/** @throws UserError if a new machine would get a default in the place of what the other machines have */
+export function assertLaunchable({ spec, changes }: Context): void {
+  if (changes?.unknown.length)
+    throw new UserError(
+      `${spec.clusterName} has no stored values for these settings, which new machines need: ${changes.unknown.join(', ')}`,
+      {
+        code: 'settings-unknown',
+        hint: `No node was added. Run ${step('cluster')} once with the values that the cluster was created with.`,
+      },
+    )
+}
+
+/** Lets `assertLaunchable` also count the settings for which only later steps have inputs. */
+export function withAllUnknown(context: Context): Context {
+  const { changes } = context
+  if (!changes) return context
+  const unknown = unknownIn(parseStored(changes.after).settings).filter(
+    (name) => name !== 'ttl' && !(name in changes.chosen),
+  )
+  return { ...context, changes: { ...changes, unknown } }
+}

@@ -1,6 +1,6 @@
-import { assertLaunchable } from '../compat/context/earlier-settings.ts'
 import type { Context } from '../context/context.ts'
 import type { Phase } from '../context/phase.ts'
+import { assertLaunchable } from '../context/unknown-settings.ts'
 import { agentGroups } from '../decisions/settings/agent-groups.ts'
 import type { ClusterNode } from '../decisions/state/nodes.ts'
 import { blocksPods } from '../decisions/values/labels.ts'

@@ -1,7 +1,7 @@
-import { assertLaunchable } from '../compat/context/earlier-settings.ts'
 import type { Context } from '../context/context.ts'
 import { type LostMember, removeLostMember } from '../context/destroy.ts'
 import type { Phase } from '../context/phase.ts'
+import { assertLaunchable } from '../context/unknown-settings.ts'
 import {
   type EtcdMember,
   formerMembers,

@@ -43,7 +43,8 @@ test.each([
   ['features/saves/decisions/tidy.ts', "const { findSaves } = await import('../platform/saves.ts')"],
   ['features/saves/phases/tidy.ts', "import { runSave } from '../save.ts'"],
   ['features/saves/save.ts', "import { save } from './definition.ts'"],
-  ['compat/decisions/tidy.ts', "import '../../context/context.ts'"],
+  ['decisions/tidy.ts', "import '../migrations/early-timers.ts'"],
+  ['migrations/more/tidy.ts', ''],
   ['helpers/tidy.ts', ''],
 ])('%s is out of place with %j', (file, text) => {
   expect(directionFaults(file, text)).toHaveLength(1)

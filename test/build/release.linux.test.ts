@@ -29,6 +29,7 @@ function clone(owner = 'acme') {
   for (const file of [SCRIPT, 'package-lock.json']) cpSync(join(root, file), join(directory, file))
   write('package.json', JSON.stringify({ version: '0.1.0', repository: `github:${owner}/rke2-action` }))
   write('README.md', `No secret. ${NOTE}\n\nMore.\n`)
+  write('CHANGELOG.md', '## Unreleased\n\nNew.\n\n## 0.9.0\n')
   origin('init', '--bare', '--initial-branch=main')
   git('init', '--initial-branch=main')
   git('add', '--all')
@@ -61,6 +62,14 @@ test('the README stops asking for a commit once there is a v1', () => {
   expect(origin('show', 'v1.0.0-rc.1:README.md')).toContain(NOTE)
   run('1.0.0')
   expect(origin('show', 'v1.0.0:README.md')).toBe('No secret.\n\nMore.')
+})
+
+test('the unreleased changes get the version, unless it is a pre-release', () => {
+  const { origin, run } = clone()
+  run('1.0.0-rc.1')
+  expect(origin('show', 'v1.0.0-rc.1:CHANGELOG.md')).toMatch(/^## Unreleased\n/)
+  run('1.0.0')
+  expect(origin('show', 'v1.0.0:CHANGELOG.md')).toBe('## 1.0.0\n\nNew.\n\n## 0.9.0')
 })
 
 test('the real README has that sentence, or nothing like it', () => {

@@ -44,16 +44,6 @@ test.each(pages().map((page) => [page.file, page]))('%s', (_, page) => {
 })
 
 // Released code can't be changed, so these pages are all that protects the user.
-test.each([
-  [
-    'docs/earlier-releases.md',
-    /machines keep running, but the load balancer, inbound rules, roles and secrets are deleted/,
-  ],
-  ['docs/earlier-releases.md', /on your own machines \| \*\*RKE2 and all data are deleted/],
-  ['docs/own-machines.md', /earlier release.* protected cluster.* deletes RKE2 and all data/],
-])('%s warns of what the down of an earlier release does to a protected cluster', (file, warning) => {
-  expect(readFileSync(join(root, file), 'utf8')).toMatch(warning)
-})
 
 describe('finds', () => {
   const faultsIn = (text: string) => faultsOf({ file: 'docs/page.md', text })

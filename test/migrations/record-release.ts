@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process'
-import { copyFileSync, readFileSync, writeFileSync } from 'node:fs'
+import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
 import { setupNames } from '../../src/decisions/setup/repository.ts'
@@ -55,7 +55,8 @@ export async function recordRelease(release: string, source: string): Promise<vo
   const { directory, close } = await playAll(program, [
     'up shop --servers 3 --agents 1 --ttl 4h --drills lose-one-server --report-path DIRECTORY/ha-report.json',
   ])
-  copyFileSync(join(directory, 'ha-report.json'), `${FIXTURES}/${release}-report.json`)
+  const report = readFileSync(join(directory, 'ha-report.json'), 'utf8')
+  writeFileSync(`${FIXTURES}/${release}-report.json`, report.replaceAll(`${directory}/`, ''))
   execFileSync(process.execPath, [join(source, 'dist/cli/index.js'), 'setup', 'acme/shop'], {
     cwd: directory,
     env: {},

@@ -1,5 +1,4 @@
 import { expect, test } from '@jest/globals'
-import { SHARED_TOKEN } from '../compat/release-commits.ts'
 import { ONE, start } from './running.ts'
 
 // Fake machines fail the test if they join with another token than their datastore has.
@@ -11,8 +10,6 @@ const QUICK = '--checks connectivity'
 type Played = Awaited<ReturnType<typeof start>>
 const tokensOf = ({ account }: Played, cluster: string) =>
   ['token', 'agent-token'].map((name) => account.readParameter(`/rke2-action/${cluster}/${name}`))
-const profilesOf = ({ world, machines }: Played, cluster: string) =>
-  machines(cluster).map(({ instanceId }) => world.instances.get(instanceId)?.profileName)
 
 test('a copy and a restore have both tokens of their original, and new agents join them', async () => {
   const played = await start()
@@ -29,33 +26,6 @@ test('a copy and a restore have both tokens of their original, and new agents jo
   const restore = await ok(`up again --restore-from s3://acme/shop --isolate false --balancer none ${QUICK}`)
   expect([tokensOf(played, 'copy'), tokensOf(played, 'again')]).toEqual([tokens, tokens])
   expect(copy.text + restore.text).not.toContain(SHARED)
-})
-
-test('an older cluster keeps its one role and token, and so do the tokens of its copy and restore', async () => {
-  const played = await start({ from: `${SHARED_TOKEN}-small` })
-  const { ok, world } = played
-  await ok('verify shop')
-  await ok('backup shop --backup-to s3://acme')
-  await ok('save shop --as base')
-  expect((await ok(`up shop --kms-key ${KEY} ${QUICK}`)).text).toMatch(
-    /kms-key.*only applies to a new cluster/s,
-  )
-  expect((await ok(`scale shop --servers 3 --agents 2`)).text).toContain(SHARED)
-  await ok(`upgrade shop --rke2-version v1.35 ${QUICK}`)
-  const [token] = tokensOf(played, 'shop')
-  expect(tokensOf(played, 'shop')).toEqual([token, token])
-  expect(profilesOf(played, 'shop')).toEqual(Array(5).fill('rke2-shop-eu-west-1'))
-  await ok('down shop')
-  expect([world.roles.size, world.profiles.size]).toEqual([0, 0])
-
-  for (const [name, from] of Object.entries({
-    copy: '--from base',
-    again: '--restore-from s3://acme/shop --isolate false --balancer none --min-zones 1',
-  })) {
-    expect((await ok(`up ${name} ${from} ${QUICK}`)).text).toContain(SHARED)
-    expect(tokensOf(played, name)).toEqual([token, token])
-    expect(new Set(profilesOf(played, name)).size).toBe(2)
-  }
 })
 
 test('a run that was killed before its machines leaves the next one free to choose a key', async () => {

@@ -40,28 +40,13 @@ test.each(pairs)(
         expect(between).toBe(isDone ? texts[1] : texts.find((text) => text === between))
         const isLastDone = await write(store(values, more), texts[2])
         expect(isLastDone ? [texts[2]] : [between, texts[2]]).toContain(await read(values))
-        // Earlier releases know only the parts themselves.
-        if (isLastDone) expect([1, 2, 3].map((part) => values.get(`${PATH}/${part}`)).join('')).toBe(texts[2])
       }
   },
 )
 
 const script = (letter: string) => `--node-setup 'echo ${letter.repeat(9000)}'`
 
-test('the run after a kill makes the settings readable for earlier releases again', async () => {
-  const { run, ok, account } = await running(`${ONE} ${script('a')}`)
-  const first = () => account.readParameter(`${PATH}/1`)
-  await run(`up shop ${script('b')}`, {
-    signal: 'SIGKILL',
-    at: Object.assign(/./, { test: () => !first().startsWith('{') }),
-  })
-  expect(first()).toBe('@draft')
-  await ok('backup shop --on-server')
-  const text = [1, 2, 3].map((part) => account.readParameter(`${PATH}/${part}`)).join('')
-  expect(JSON.parse(text)['node-setup']).toContain('b'.repeat(9000))
-})
-
-test('settings that an earlier release has torn stop neither list nor verify, and up takes new ones', async () => {
+test('torn settings stop neither list nor verify, and up takes new ones', async () => {
   const { call, ok, refused } = await running(`${ONE} ${script('a')}`)
   await call('ssm', 'PutParameter', {
     Name: `${PATH}/2`,
@@ -75,34 +60,3 @@ test('settings that an earlier release has torn stop neither list nor verify, an
   await ok(`up shop ${ONE}`)
   await ok('backup shop --on-server')
 })
-
-const ADMISSION = `--pod-security '${JSON.stringify({
-  apiVersion: 'apiserver.config.k8s.io/v1',
-  kind: 'AdmissionConfiguration',
-  plugins: [
-    {
-      name: 'PodSecurity',
-      configuration: {
-        apiVersion: 'pod-security.admission.config.k8s.io/v1',
-        kind: 'PodSecurityConfiguration',
-      },
-    },
-  ],
-})}'`
-
-// An earlier release leaves the key out in a backup, and stores null in an up.
-test.each([undefined, null])(
-  'an admission file that is stored as %s is reported until it is given again',
-  async (value) => {
-    const { call, ok, account } = await running(`${ONE} ${ADMISSION}`)
-    const Value = JSON.stringify({ ...JSON.parse(account.readParameter(`${PATH}/1`)), 'pod-security': value })
-    await call('ssm', 'PutParameter', { Name: `${PATH}/1`, Value, Type: 'SecureString', Overwrite: true })
-    for (const line of ['upgrade shop --restart', 'up shop', 'backup shop --on-server'])
-      expect((await ok(line)).text).toMatch(
-        /use a file for pod-security, but the stored settings lack it.*up shop --pod-security/,
-      )
-    for (const line of [`up shop ${ADMISSION}`, 'backup shop --on-server'])
-      expect((await ok(line)).text).not.toMatch(/lack it|not applied/)
-    expect(account.readParameter(`${PATH}/1`)).toContain('AdmissionConfiguration')
-  },
-)

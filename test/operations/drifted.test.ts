@@ -26,7 +26,7 @@ async function ownCluster(options = '--ttl 30d') {
 
 const HALF_DELETED = /^delete (the rules of )?(load-balancer|security-group|role|parameter)/
 
-test('up repairs what the down of an earlier release has left of a protected cluster, and says what', async () => {
+test('up repairs a protected cluster that has lost all but its machines, and says what', async () => {
   const played = await running('--servers 3 --agents 1 --protect --backup-to s3://acme --backup-every 6h')
   const before = played.machines().map(({ instanceId, ca }) => [instanceId, ca])
   await change(played, HALF_DELETED)

@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals'
 import { entries } from '../../src/decisions/settings/inputs.ts'
-import { HASHED_SETTINGS, SHARED_TOKEN } from '../compat/release-commits.ts'
+import { HASHED_SETTINGS, SHARED_TOKEN } from '../migrations/recordings.ts'
 import { ONE, running, start } from './running.ts'
 
 type Played = Awaited<ReturnType<typeof start>>

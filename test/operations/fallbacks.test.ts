@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals'
 import { AwsFault } from '../../local-cloud/src/simulated-aws/wire/service.ts'
-import { SHARED_TOKEN } from '../compat/release-commits.ts'
+import { SHARED_TOKEN } from '../migrations/recordings.ts'
 import { documentedCalls, LINES, operationsOf, playUntil, refusalOf, warningsOf } from './aws-calls.ts'
 import { running, start } from './running.ts'
 

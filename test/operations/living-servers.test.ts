@@ -22,7 +22,7 @@ test('after recover, scale and upgrade no server asks a former one, and agents a
   )
   expect(deadAddresses()).toEqual([])
 
-  // As an earlier release has left it.
+  // The server would ask one that is gone.
   Object.assign(last?.disk ?? {}, { through: '172.31.99.9' })
   const { calls } = await ok('upgrade shop --restart')
   expect(deadAddresses()).toEqual([])

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from '@jest/globals'
-import { SHARED_TOKEN } from '../compat/release-commits.ts'
+import { SHARED_TOKEN } from '../migrations/recordings.ts'
 import { commandsIn } from '../security/usage.ts'
 import { isChange } from '../simulator/play.ts'
 import { SIX } from '../simulator/process/run-job.ts'

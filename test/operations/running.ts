@@ -69,7 +69,7 @@ export function expire({ world, time }: Play): void {
     if (tags['rke2-action:expires-at']) world.tags.set(id, { ...tags, ...expiry })
 }
 
-/** Gives the user only these files of policies/, for the cluster `shop`. @param without actions that an earlier release's files lack */
+/** Gives the user only these files of policies/, for the cluster `shop`. @param without actions to leave out */
 export function usePolicies({ world }: Play, names: string[], without: string[] = []): void {
   const Statement = names
     .flatMap(

@@ -1,16 +1,10 @@
-import { gzipSync } from 'node:zlib'
 import { expect, test } from '@jest/globals'
-import { parse } from 'yaml'
-import type { Context } from '../../src/context/context.ts'
 import { runPhases } from '../../src/context/phase.ts'
 import { withStoredSettings } from '../../src/context/resolve-settings.ts'
-import { ciliumValues, helmChartConfig } from '../../src/decisions/cilium/cilium-values.ts'
 import { planCluster } from '../../src/operations/plan/plan-cluster.ts'
 import { headlineOf } from '../../src/operations/plan/plan-markdown.ts'
 import { clusterPhases } from '../../src/operations/start/run-start.ts'
 import { provisionNodes } from '../../src/phases/provision-nodes.ts'
-import { deleteParameters, tagParameter } from '../../src/platform/aws/parameters.ts'
-import { earlierTags } from '../compat/earlier-tags.ts'
 import { fakeCluster } from '../simulator/fake-cluster.ts'
 
 const HOUR = 3600
@@ -41,42 +35,6 @@ test('a run names the values of Cilium that it changes', async () => {
   )
   await runPhases(clusterPhases, context)
   expect(lines.join('\n')).toMatch(/new Cilium values applied: encryption\.enabled, encryption\.type/)
-})
-
-/** Makes the cluster look like one of release 0.1.0. */
-async function makeEarlier({ aws }: Context) {
-  await deleteParameters(aws.ssm, ['/rke2-action/settings.pr-42/1'])
-  await tagParameter(aws.ssm, '/rke2-action/pr-42/token', earlierTags)
-}
-
-test('a cluster of an earlier release keeps what was not in its tags', async () => {
-  const { run, nextRun, context, scripts } = await setUp({
-    servers: 1,
-    agents: 1,
-    hubble: false,
-    wireguard: false,
-  })
-  const values = ciliumValues({
-    hubble: false,
-    wireguard: false,
-    servers: 1,
-    agents: 1,
-    ciliumValues: { MTU: 1400 },
-  })
-  const packed = gzipSync(parse(helmChartConfig(values)).spec.valuesContent).toString('base64')
-  scripts['cilium-values'] = () => ({ packed })
-  await makeEarlier(context)
-  expect((await nextRun()).spec).toMatchObject({
-    servers: 1,
-    agents: 1,
-    hubble: false,
-    wireguard: false,
-    ciliumValues: { MTU: 1400 },
-    balancer: 'nlb',
-  })
-  expect(await run()).toMatchObject({ moved: 0, said: '' })
-  const { said } = await run({ 'volume-size': 50 })
-  expect(said).toMatch(/not applied:\n {2}volume-size/)
 })
 
 test('a run that failed before there were machines decides nothing for the next one', async () => {

@@ -1,9 +1,10 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from '@jest/globals'
 import { mayUseEbsKey } from '../../local-cloud/src/simulated-aws/services/ec2/ebs-key.ts'
+import { stackWithoutBudget } from '../migrations/recordings.ts'
 import { ONE } from '../operations/running.ts'
 import { addImage } from '../phases/add-image.ts'
-import { earlierTemplate, keyOf, MAIN, PULL_REQUEST, sessionOf } from './stack.ts'
+import { keyOf, MAIN, PULL_REQUEST, sessionOf } from './stack.ts'
 import { withStack } from './with-stack.ts'
 
 // What a run says about the limits of the stack. jobs.test.ts has IAM's own answers.
@@ -77,7 +78,7 @@ test('plan finds nothing missing or unclear under either role, with any teardown
 })
 
 test('a stack without a budget limits neither the size nor the age of a cluster', async () => {
-  const { actAs, ok, wait, names } = await withStack({}, {}, earlierTemplate())
+  const { actAs, ok, wait, names } = await withStack({}, {}, stackWithoutBudget())
   actAs(PULL_REQUEST)
   await ok(`up pr-1 ${ONE} --agent-instance-type m6i.2xlarge --volume-size 200 --ttl 7d`)
   await ok(`up pr-2 ${ONE}`)
@@ -91,7 +92,7 @@ test('a stack without a budget limits neither the size nor the age of a cluster'
 })
 
 test('after an update of a stack without a budget, up warns about a cluster that is too old already', async () => {
-  const { actAs, ok, wait, update } = await withStack({}, {}, earlierTemplate())
+  const { actAs, ok, wait, update } = await withStack({}, {}, stackWithoutBudget())
   actAs(PULL_REQUEST)
   await ok(`up pr-1 ${ONE} --agent-instance-type m6i.2xlarge --volume-size 200 --ttl 7d`)
   await wait('2d')
@@ -101,12 +102,9 @@ test('after an update of a stack without a budget, up warns about a cluster that
   await ok('down pr-1')
 })
 
-test('the account’s own key for disks needs an update of an older stack', async () => {
-  const { actAs, ok, run, world, update } = await withStack({}, {}, earlierTemplate())
-  actAs(MAIN)
+test('only the servers of a pull request may use the account’s own key for disks', async () => {
+  const { actAs, ok, world } = await withStack()
   world.ebsKeys.set(world.region, keyOf(world).replace(/\/.*/, '/company'))
-  expect(await run(`up prod ${ONE}`)).toFailWith('machine-terminated', 'kms:CreateGrant')
-  await update()
   actAs(PULL_REQUEST)
   expect((await ok(`up pr-2 ${ONE} --storage ebs --ttl 24h`)).text).not.toContain('PullRequestHours')
   const mayUse = (role: string) => mayUseEbsKey(world, { ...sessionOf(world, role), region: world.region })

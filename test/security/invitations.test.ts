@@ -3,9 +3,6 @@ import { decide, policySchema } from '../../local-cloud/src/simulated-aws/world/
 import { permissions } from '../../src/decisions/permissions/all-permissions.ts'
 import { rolePolicy } from '../../src/decisions/permissions/role-policy.ts'
 import { mainPermissions, managedPolicies } from '../../src/decisions/setup/grants.ts'
-import { flows } from '../phases/policy-flows.ts'
-import { assumePolicies } from '../phases/role-session.ts'
-import { fakeCluster } from '../simulator/fake-cluster.ts'
 
 const IN = 'eu-west-1:123456789012'
 const keys = {
@@ -30,21 +27,4 @@ test.each([
     `arn:aws:ssm:${IN}:document/a`,
   ]
   expect([...forActivation, ...foreign].filter(mayTag)).toEqual(forActivation)
-})
-
-test('a role from an earlier own-machines.json is told what to update', async () => {
-  const cluster = await fakeCluster({ servers: 1, agents: 1 })
-  const earlier = permissions.filter(
-    ({ action, resource }) => action !== 'ssm:AddTagsToResource' || resource !== '*',
-  )
-  await flows['own-machines'].before(cluster)
-  const documents = (['deploy', 'own-machines'] as const).map((role) => rolePolicy(earlier, role))
-  await assumePolicies(
-    cluster.world,
-    documents.map((one) => JSON.stringify(one)),
-  )
-  await expect(flows['own-machines'].run(cluster, cluster.contextOf())).rejects.toFailWith(
-    'invitation-denied',
-    'own-machines.json',
-  )
 })

@@ -155,7 +155,7 @@ test('of your own machines, only a server reads the servers’ token or a script
   ).toBe(false)
 })
 
-test('an invitation that gives agents the role of the servers, as in earlier releases, is replaced', async () => {
+test('an invitation that gives agents the role of the servers is replaced', async () => {
   const { context, world } = await fakeCluster({
     machines: 'own',
     servers: 1,

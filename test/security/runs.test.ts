@@ -1,16 +1,15 @@
-import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { gunzipSync, gzipSync } from 'node:zlib'
+import { gzipSync } from 'node:zlib'
 import { expect, test } from '@jest/globals'
-import { SHARED_TOKEN } from '../compat/release-commits.ts'
 import { dockerFiles, imageOf, writeArchive } from '../features/container-images/make-archive.ts'
+import { SHARED_TOKEN } from '../migrations/recordings.ts'
 import { ONE } from '../operations/running.ts'
 import { flows } from '../phases/policy-flows.ts'
 import { fakeCluster } from '../simulator/fake-cluster.ts'
-import { createRole, deployStack, keyOf, MAIN, PULL_REQUEST, sessionOf } from './stack.ts'
+import { deployStack, keyOf, MAIN, PULL_REQUEST, sessionOf } from './stack.ts'
 import { withStack } from './with-stack.ts'
 
-// Whole commands with the roles of `setup`, and with a role of an earlier release. jobs.test.ts has what the roles are refused.
+// Whole commands with the roles of `setup`. jobs.test.ts has what the roles are refused.
 
 const UNBOUNDED = 'can create roles without a permissions boundary'
 
@@ -88,7 +87,7 @@ test('the new role runs a cluster from before the boundary, and changes its role
   for (const line of ['verify shop', 'scale shop --agents 2', 'upgrade shop --rke2-version v1.35'])
     await ok(line)
   expect(keyOfToken(world, 'shop')).toBe('alias/aws/ssm')
-  expect((await run('backup shop --backup-to s3://acme')).text).toContain('Move from an earlier role')
+  expect((await run('backup shop --backup-to s3://acme')).text).toContain('Clusters from before the stack')
   const role = world.roles.get('rke2-shop-eu-west-1')
   world.roles.set(role.name, {
     ...role,
@@ -96,56 +95,6 @@ test('the new role runs a cluster from before the boundary, and changes its role
   })
   for (const line of ['backup shop --backup-to s3://acme', 'down shop']) await ok(line)
   expect([names(), boundariesOf(world).size]).toEqual([[], 0])
-})
-
-test('a role with the oldest policies runs what it ran, and plan warns about it', async () => {
-  const { actAs, ok, iam, wait, names } = await withStack({ from: `${SHARED_TOKEN}-small` })
-  const released = gunzipSync(
-    readFileSync(`test/fixtures/releases/${SHARED_TOKEN}-policies.json.gz`),
-  ).toString()
-  // The account has a stack, whose key every caller must be able to use.
-  const kms = JSON.parse(readFileSync('policies/kms.json', 'utf8'))
-  const files = { ...JSON.parse(released.replaceAll('BUCKET', 'acme')), kms }
-  const roles = {
-    deploy: ['deploy'],
-    verify: ['verify'],
-    teardown: ['teardown'],
-    sweep: ['sweep'],
-    all: Object.keys(files),
-  }
-  for (const [name, policies] of Object.entries(roles))
-    await createRole(
-      iam,
-      name,
-      policies.map((policy) => files[policy]),
-    )
-  const runAs = async (role: string, ...lines: string[]) => {
-    actAs(role)
-    for (const line of lines) await ok(line)
-  }
-  await runAs(
-    'deploy',
-    'scale shop --agents 2',
-    'upgrade shop --rke2-version v1.35',
-    'up new --servers 1 --agents 1',
-  )
-  const plan = await ok('plan other --json')
-  expect(JSON.parse(plan.outputs['obstacles'])).toEqual([
-    expect.stringContaining('RevokeSecurityGroupIngress'),
-  ])
-  expect(plan.text).toContain(UNBOUNDED)
-  await runAs('verify', 'verify shop', 'verify new')
-  await runAs(
-    'all',
-    'backup shop --backup-to s3://acme',
-    'up check --restore-from s3://acme/shop',
-    'bake-image',
-  )
-  await runAs('all', `up base ${ONE}`, 'save base --as app --then delete', 'up copy --from app')
-  await runAs('teardown', 'down shop', 'down new')
-  await wait('1d')
-  await runAs('sweep', 'sweep')
-  expect(names()).toEqual([])
 })
 
 test('the default branch creates a cluster on own machines', async () => {

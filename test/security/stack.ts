@@ -1,10 +1,7 @@
-import { readFileSync } from 'node:fs'
-import { gunzipSync } from 'node:zlib'
 import { openSession } from '../../local-cloud/src/simulated-aws/world/role-session.ts'
 import type { World } from '../../local-cloud/src/simulated-aws/world/world.ts'
 import { setupNames } from '../../src/decisions/setup/repository.ts'
 import { setupTemplate } from '../../src/decisions/setup/template.ts'
-import { NO_BUDGET } from '../compat/release-commits.ts'
 
 export const SHOP = { path: 'acme/shop' }
 export const { mainRole: MAIN, pullRequestRole: PULL_REQUEST } = setupNames(SHOP)
@@ -15,10 +12,6 @@ export const keyOf = ({ account, region, partition = 'aws' }: Place) =>
 
 const SHOP_TEMPLATE = setupTemplate(SHOP)
 const NO_VALUE = Symbol('AWS::NoValue')
-
-/** The template that `setup acme/shop` wrote before stacks had a budget. */
-export const earlierTemplate = () =>
-  String(gunzipSync(readFileSync(`test/fixtures/releases/${NO_BUDGET}-stack.json.gz`)))
 
 /** The resources of the template, with what CloudFormation would fill in. */
 export function resolveStack(

@@ -1,4 +1,4 @@
-import { HASHED_SETTINGS } from '../compat/release-commits.ts'
+import { HASHED_SETTINGS, RECORDED } from '../migrations/recordings.ts'
 import { lineOf, parseLine } from '../simulator/command-line.ts'
 import { observe, type Seen } from '../simulator/observe.ts'
 import { isChange, type Play, play, type Result } from '../simulator/play.ts'
@@ -28,9 +28,8 @@ import {
   type Turn,
   type Violation,
 } from './invariants/turn.ts'
-import { CRASH, workDone } from './invariants/work-done.ts'
+import { workDone } from './invariants/work-done.ts'
 import { addNeighbour } from './neighbour.ts'
-import { loadRelease, RECORDED } from './releases.ts'
 import { type Command, LAST_ADVICE, type Sequence, type Step, type Together } from './sequence.ts'
 
 export interface Outcome {
@@ -38,7 +37,7 @@ export interface Outcome {
   readonly transcript: string[]
   /** Those of the first step that has any. The sequence ends there. */
   readonly violations: Violation[]
-  /** What has ended with 0, and its scripts: `scale`, `uses scale`, `up --from`, `drain-node`. Also signals, and the earlier release. Only what every run repeats. */
+  /** What has ended with 0, and its scripts: `scale`, `uses scale`, `up --from`, `drain-node`. Also signals, and the recording. Only what every run repeats. */
   readonly covered: Set<string>
   /** The same, also after a fault or a signal. */
   readonly finished?: Set<string>
@@ -48,8 +47,6 @@ export interface Outcome {
 
 interface Session extends Outcome {
   readonly play: Play
-  /** The commands that have `--dry-run`. */
-  readonly withDryRun: readonly string[]
   requests: Requests
   listed: string
   /** What every command has printed. */
@@ -70,6 +67,8 @@ const INVARIANTS = [
   hostsKept,
   lastLines,
 ]
+
+const WITH_DRY_RUN = ['scale', 'upgrade', 'recover', 'sweep', 'down']
 
 const idsOf = ({ resources }: Seen) => resources.map(({ id }) => id).join()
 
@@ -107,7 +106,7 @@ async function takeTurn(session: Session, command: Command, isRecommended: boole
   const typed = parseLine(command.line)
   const line = { ...typed, options: { ...(typed.options['config'] && session.config), ...typed.options } }
   const operation = operationOf(line)
-  const dryLine = dryRunOf(typed, session.withDryRun)
+  const dryLine = dryRunOf(typed, WITH_DRY_RUN)
   const first = observe(account)
   const dryRun = dryLine && (await run(lineOf(dryLine)))
   if (dryRun) session.violations.push(...unchanged(dryRun, first, observe(account)))
@@ -172,27 +171,6 @@ async function checkList(session: Session): Promise<void> {
   session.listed = idsOf(seen)
   const list = await run('list --json')
   if (idsOf(observe(account)) === session.listed) session.violations.push(...allListed(seen, list))
-}
-
-/** An earlier release works on a cluster that today's has just left working, and deletes none of it. */
-async function checkPinned(session: Session, release: string, line: string): Promise<void> {
-  const { play: user, transcript, violations, covered, isFresh } = session
-  if (!isFresh) return
-  const before = observe(user.account)
-  const { exitCode, text } = await user.run(line, undefined, await loadRelease(release))
-  const after = observe(user.account)
-  transcript.push(`rke2-action ${line}  # by ${release}; exit ${exitCode}`)
-  covered.add('pinned')
-  const { command } = parseLine(line)
-  if (exitCode !== 0 || CRASH.test(text))
-    violations.push([`${command} of ${release} has failed`, text.slice(-600)])
-  const deleted = deletedIn({ before, after }).filter(
-    ({ kind, id }) => kind === 'instance' && !user.account.power.expired.has(id),
-  )
-  if (deleted.length)
-    violations.push([`${command} of ${release} has terminated a machine`, deleted[0]?.id ?? ''])
-  const given = { line: parseLine(line), operation: command, before, exitCode }
-  session.requests = withCommand(session.requests, given)
 }
 
 async function checkShutdown(
@@ -260,7 +238,6 @@ async function checkStep(session: Session, step: Step): Promise<void> {
   session.text = ''
   if ('later' in step) return checkEnding(session, step)
   if ('drift' in step || 'together' in step) return void (await checkInterference(session, step))
-  if ('pinned' in step) return checkPinned(session, step.release, step.pinned)
   session.isFresh = false
   transcript.push(`# ${JSON.stringify(step).replace(/^.|"|.$/g, '')}`)
   if ('wait' in step) await user.wait(step.wait)
@@ -274,24 +251,6 @@ async function checkStep(session: Session, step: Step): Promise<void> {
   if ('turnOn' in step) await user.turnOn()
   if ('join' in step) for (const machine of step.join) await user.joinOwn(machine)
 }
-
-const features = new Map<Program | undefined, Promise<{ canProtect: boolean; withDryRun: string[] }>>()
-
-/** Earlier releases lack some options. */
-async function featuresOf({ run }: Play) {
-  const [up, down] = [await run('up --help all'), await run('down --help all')]
-  const withDryRun = [
-    'scale',
-    'upgrade',
-    'recover',
-    'sweep',
-    ...(down.text.includes('--dry-run') ? ['down'] : []),
-  ]
-  return { canProtect: up.text.includes('--protect'), withDryRun }
-}
-
-const withoutProtect = (step: Step): Step =>
-  'line' in step ? { ...step, line: step.line.replace(/ --protect\S*/, '') } : step
 
 const DISTURBANCES = ['faults', 'SIGINT', 'SIGKILL']
 
@@ -357,12 +316,10 @@ async function checkSteps(session: Session, sequence: Sequence) {
 
 /** Plays a sequence, and checks the invariants after each step. */
 export async function checkSequence(
-  { from, steps, ...others }: Sequence,
+  { from, ...sequence }: Sequence,
   program?: Program,
   { sendsChanges = true } = {},
 ): Promise<Outcome> {
-  if (!features.has(program)) features.set(program, play({ program }).then(featuresOf))
-  const { canProtect, withDryRun = [] } = (await features.get(program)) ?? {}
   const played = await play({ program, from, sendsChanges })
   const printed: string[] = []
   const run: Play['run'] = async (...given) => {
@@ -375,7 +332,6 @@ export async function checkSequence(
   const session: Session = {
     ...outcome,
     play: user,
-    withDryRun,
     requests: {},
     listed: '',
     printed,
@@ -398,10 +354,7 @@ export async function checkSequence(
     })
     session.covered.add(`from ${from.replace(/-.*/, '')}`)
   }
-  const repeatable = await checkSteps(session, {
-    ...others,
-    steps: canProtect ? steps : steps.map(withoutProtect),
-  })
+  const repeatable = await checkSteps(session, sequence)
   user.close()
   const { transcript, violations, text } = session
   const covered = new Set([...session.covered].filter((name) => repeatable?.includes(name) ?? true))

@@ -1,10 +1,9 @@
 import fc, { type Arbitrary } from 'fast-check'
-import { NO_BUDGET, SHARED_TOKEN } from '../compat/release-commits.ts'
+import { RECORDED } from '../migrations/recordings.ts'
 import { lineOf, parseLine } from '../simulator/command-line.ts'
 import { BUILDS, CONFIG_FILE } from '../simulator/user-files.ts'
 import { CREATED } from './invariants/nothing-left.ts'
 import { type Options, options } from './random-options.ts'
-import { RECORDED } from './releases.ts'
 import { type Command, LAST_ADVICE, type Sequence, type Step } from './sequence.ts'
 
 const ACTIONS = {
@@ -183,10 +182,6 @@ const loseQuorum = fc.record({
   lose: fc.constantFrom(['shop-server-1', 'shop-server-2'], ['shop-server-2', 'shop-server-3']),
 })
 const shutDown = fc.record({ shutDown: fc.constantFrom(['shop-server-1'], ['shop-agent-1']) })
-const pinned = fc.record({
-  release: fc.constantFrom(SHARED_TOKEN, NO_BUDGET),
-  pinned: fc.constantFrom('backup shop --backup-to s3://acme', 'scale shop --dry-run', 'up shop'),
-})
 const follow = fc.record({ follow: fc.nat(LAST_ADVICE) })
 
 const anyStep = weighted<Step>(
@@ -244,7 +239,7 @@ const episode = weighted<Step[]>(
   [1, inOrder(upWithConfig, upWithConfig)],
   [2, build.chain((one) => inOrder(load(80, fc.constant(one)), load(0, fc.constant(one)), moreAgents))],
   [2, inOrder(protect, shutDown, fc.oneof(up, anyStep), follow)],
-  [3, inOrder(up, pinned)],
+  [3, inOrder(up, anyStep)],
 )
 
 const OWN = { machines: 'own', servers: '1', agents: '2' }

@@ -1,8 +1,8 @@
-import { HASHED_SETTINGS, SHARED_TOKEN } from '../compat/release-commits.ts'
+import { HASHED_SETTINGS, SHARED_TOKEN } from '../migrations/recordings.ts'
 import { CONFIG_FILE } from '../simulator/user-files.ts'
 import type { Sequence } from './sequence.ts'
 
-/** What the sample has to finish at least once: commands, actions, the scripts that are their core, earlier releases and signals. */
+/** What the sample has to finish at least once: commands, actions, the scripts that are their core, recordings and signals. */
 export const OPERATIONS = [
   ...['up', 'up --restore-from', 'up --from', 'up --teardown', 'plan', 'scale', 'upgrade', 'backup'],
   ...['save --then start', 'save --then delete', 'recover --confirm', 'verify', 'kubeconfig', 'logs', 'list'],

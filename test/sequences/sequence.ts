@@ -38,8 +38,6 @@ export type Step =
   /** Starts the user's own machines that are off. */
   | { readonly turnOn: true }
   | { readonly join: readonly OwnMachine[] }
-  /** A command of an earlier release, which a pinned workflow runs. */
-  | { readonly release: string; readonly pinned: string }
   /** Runs the nth of the commands that the last message has recommended. */
   | { readonly follow: number }
 

@@ -31,6 +31,10 @@ for (const [name, script] of Object.entries(commands))
   writeFileSync(join(directory, name), `#!/usr/bin/env bash\n${script}\n`, { mode: 0o755 })
 mkdirSync(join(directory, 'release'))
 writeFileSync(join(directory, 'release/rke2-action.tgz'), '')
+writeFileSync(
+  join(directory, 'CHANGELOG.md'),
+  '# Changelog\n## Unreleased\nSoon.\n## 1.10.0\n### Do\nSet `$ttl`, see [it](docs/a.md#b) and [us](https://example.com).\n## 1.9.0\nOld.\n',
+)
 
 /** Runs the scripts of a job as GitHub does, for a tag of a repository that has these tags and releases. */
 function runJob(
@@ -123,20 +127,12 @@ test('an image that needs a login is mentioned', () => {
 })
 
 test.each([
-  [
-    'the newest version',
-    { tags: 'v1 v1.9.0 v1.10.0 v1.11.0-rc.1' },
-    /--latest=true --notes-start-tag v1\.9\.0 /,
-  ],
-  [
-    'a fix of an older one',
-    { tags: 'v1 v1.9.9 v1.10.0 v2 v2.0.0' },
-    /--latest=false --notes-start-tag v1\.9\.9 /,
-  ],
+  ['the newest version', { tags: 'v1 v1.9.0 v1.10.0 v1.11.0-rc.1' }, /--latest=true --notes /],
+  ['a fix of an older one', { tags: 'v1 v1.9.9 v1.10.0 v2 v2.0.0' }, /--latest=false --notes /],
   [
     'a pre-release',
     { tag: 'v2.0.0-rc.2', tags: 'v1 v1.10.0 v2.0.0-rc.1 v2.0.0-rc.2' },
-    /--prerelease --notes-start-tag v1\.10\.0 /,
+    /--prerelease --notes /,
   ],
   ['the first version', { tags: 'v1.10.0' }, /--latest=true --notes /],
   ['the first pre-release of all', { tag: 'v1.0.0-rc.1', tags: 'v1.0.0-rc.1' }, /--prerelease --notes /],
@@ -145,6 +141,17 @@ test.each([
   expect({ status, stdout, calls }).toEqual({ status: 0, stdout: '', calls: expect.stringMatching(option) })
   expect(calls).toMatch(/^gh release create v\S+ release\/rke2-action\.tgz --verify-tag /)
   expect(calls).toContain('uses: Octo/ours@6dcb09b # v')
+})
+
+test.each([
+  [
+    'v1.10.0',
+    '### Do\nSet `$ttl`, see [it](https://github.com/Octo/ours/blob/v1.10.0/docs/a.md#b) and [us](https://example.com).',
+  ],
+  ['v1.11.0-rc.1', 'Soon.'],
+  ['v1.10.1', ''],
+])('%s takes its notes from the changelog', (tag, notes) => {
+  expect(runJob('publish', { tag, tags: tag }).calls).toContain(`--notes ${notes}\n\n### Install\n`)
 })
 
 test('a job that is run again finds its release', () => {

@@ -82,10 +82,8 @@ test('a sweep that passes starts no second job, and closes the issues of sweeps 
   await sweep(['sweep'], { vars: {} })
   await sweep(['sweep'], { vars: {} })
   expect(issues).toMatchObject([{ state: 'open' }])
-  // As earlier copies of the workflow name it.
-  issues.push({ ...issues[0], number: 2, title: 'The scheduled teardown fails in' })
   const { jobs } = await sweep([])
-  expect(issues).toMatchObject([{ state: 'closed' }, { state: 'closed' }])
+  expect(issues).toMatchObject([{ state: 'closed' }])
   expect(Object.values(jobs).filter((result) => result !== 'skipped')).toEqual(['success'])
 })
 

@@ -43,7 +43,7 @@ export function ciliumValuesHash(options: CiliumOptions): string {
 
 /**
  * The operator's replicas and the hash of the same cluster with one node instead of several, or the reverse. Pods keep that hash when the size
- * changes, as a Deployment scales without a restart. Leaving the replicas out of the hash would restart Cilium in clusters of earlier releases.
+ * changes, as a Deployment scales without a restart. Leaving the replicas out of the hash would change the hash, and so restart Cilium in running clusters.
  */
 export function ciliumAtOtherSize(options: CiliumOptions): { replicas: number; hash: string } | undefined {
   const wanted = at(baseValues(options), 'operator.replicas')

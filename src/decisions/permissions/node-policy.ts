@@ -126,7 +126,7 @@ export function nodePolicy(
   })
 }
 
-/** Earlier releases find these statements by their Sid, and replace them. */
+/** Roles keep these statements under their Sid, by which a later run replaces them. */
 function backupStatements({ cluster, partition }: ArnScope, { backupTo }: NodeNeeds): object[] {
   const { bucket, key: folder = '' } = backupFolder(backupTo, cluster) ?? {}
   const statements = bucket ? snapshotStatements({ bucket, folder }, partition) : []

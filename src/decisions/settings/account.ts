@@ -59,7 +59,7 @@ export const accountSettings = {
     onChange: { ...NEW_CLUSTER, restricts: Boolean },
     actions: ['invite-machines', 'provision-nodes', 'bake-image'],
     inCopy: 'free',
-    // Older stored settings have no value for it.
+    // Stored settings may leave it out if the cluster has no key.
     stored: { isUnusedIfMissing: true },
   },
   'metadata-hop-limit': {

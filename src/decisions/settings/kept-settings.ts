@@ -1,12 +1,12 @@
 import * as z from 'zod'
-import { forEarlierReleases } from '../../compat/decisions/newer-settings.ts'
 import { withoutDefaultTtl } from '../../migrations/default-ttl.ts'
+import { unknownAsNull } from '../../migrations/null-settings.ts'
 import { asciiJson } from '../values/ascii-json.ts'
 import { isOfKind } from '../values/value-kinds.ts'
 import { entries, findEntry } from './inputs.ts'
-import { defaults, readSetting } from './spec.ts'
+import { readSetting } from './spec.ts'
 
-/** The value of a setting that a cluster has, but that can't be found out: the oldest clusters have only hashes of their settings, or nothing. */
+/** The value of a setting that a cluster has, but that is not stored and can't be found out. */
 export const UNKNOWN = Symbol('unknown')
 
 /** Settings by name. One that is undefined is not used; one that is missing was never set. */
@@ -40,11 +40,11 @@ export const isSame = (one: unknown, other: unknown): boolean =>
 export const unknownIn = (settings: KnownSettings): string[] =>
   Object.keys(settings).filter((name) => settings[name] === UNKNOWN)
 
-/** The settings as they are stored. Their oldest readers ignore the keys `unknown` and `pending`. */
+/** The settings as they are stored. */
 export function settingsText(settings: KnownSettings, pending: readonly KnownSettings[] = []): string {
   const lists = Object.entries({ unknown: unknownIn(settings), pending: pending.map(toJson) })
   return asciiJson({
-    ...forEarlierReleases(toJson(settings)),
+    ...toJson(settings),
     ...Object.fromEntries(lists.filter(([, list]) => list.length)),
   })
 }
@@ -70,9 +70,11 @@ const storedJson = z.looseObject({
 /** Settings that this release does not know, or no longer accepts, are left out. */
 export function parseStored(text = '{}'): StoredSettings {
   const { unknown, pending, ...values } = storedJson.parse(JSON.parse(text))
+  const asUnknown = (names: readonly string[]) => Object.fromEntries(names.map((name) => [name, UNKNOWN]))
   const settings = {
-    ...Object.fromEntries(unknown.map((name) => [name, UNKNOWN])),
+    ...asUnknown(unknown),
     ...fromJson(withoutDefaultTtl(values)),
+    ...asUnknown(unknownAsNull(values)),
   }
   return { settings, pending: pending.map(fromJson) }
 }
@@ -91,8 +93,7 @@ const fromJson = (values: KnownSettings): KnownSettings =>
   Object.fromEntries(
     Object.entries(values).flatMap(([name, value]) => {
       if (!Object.hasOwn(entries, name)) return []
-      // A setting with a default can't be unused: older stored settings have null for an unknown value.
-      if (value === null) return [[name, defaults()[name] === undefined ? undefined : UNKNOWN]]
+      if (value === null) return [[name, undefined]]
       const setting = readSetting(name, value)
       return 'value' in setting ? [[name, setting.value]] : []
     }),

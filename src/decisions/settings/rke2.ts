@@ -1,15 +1,21 @@
-import { withRoundedMode } from '../../compat/decisions/rounded-mode.ts'
 import { ciliumScalar, valuesText } from '../cilium/cilium-values.ts'
 import { registriesInput, registriesScalar } from '../rke2/registries.ts'
 import { rke2ConfigFile, rke2Scalar } from '../rke2/rke2-config-file.ts'
 import { choice, flag, httpUrl, labels, taints } from '../values/values.ts'
 import { RELEASES, versionInput } from '../values/version.ts'
+import { isObject } from '../values/yaml-object.ts'
 import { manifestsInput } from './manifests.ts'
 import { admissionScalar, podSecurity } from './pod-security.ts'
 import { auditPolicy, auditScalar } from './server-policies.ts'
 import { NEW_CLUSTER, REGISTERED, RESTART, SERVER_PHASES, type Setting } from './setting.ts'
 
 /** RKE2 and Cilium. */
+/** RKE2 reads both 644 and 0644 as octal. */
+function withCanonicalMode(file: unknown): unknown {
+  const key = 'write-kubeconfig-mode'
+  return isObject(file) && key in file ? { ...file, [key]: Number(file[key]) } : file
+}
+
 export const rke2Settings = {
   'rke2-version': {
     schema: versionInput.prefault('stable'),
@@ -67,7 +73,7 @@ export const rke2Settings = {
       'RKE2’s config.yaml for all nodes, as YAML or a file path. Agents get only the keys that apply to them.',
     onChange: RESTART,
     actions: [...SERVER_PHASES, 'join-agents', 'upgrade', 'local'],
-    canonical: withRoundedMode,
+    canonical: withCanonicalMode,
   },
   'rke2-server-config': {
     schema: rke2ConfigFile('server').prefault(''),
@@ -75,7 +81,7 @@ export const rke2Settings = {
     description: 'Overrides of `rke2-config` for servers. `key+` appends to a list.',
     onChange: RESTART,
     actions: [...SERVER_PHASES, 'upgrade', 'local'],
-    canonical: withRoundedMode,
+    canonical: withCanonicalMode,
   },
   'rke2-agent-config': {
     schema: rke2ConfigFile('agent').prefault(''),

@@ -1,4 +1,5 @@
 import * as z from 'zod'
+import { withBalancerLimits } from '../../migrations/stack-budget.ts'
 import type { Tags } from '../state/tags.ts'
 import type { BudgetParameter } from './budget-template.ts'
 import { setupRoleIn, setupTags } from './repository.ts'
@@ -12,22 +13,19 @@ const budgetSchema = z.object({
   volumeSize: amount,
   vpc: z.string().transform((id) => (id === 'any' ? undefined : id)),
   ecr: z.stringbool(),
-  // Older stacks have a budget without limits for load balancers.
-  publicBalancer: z.stringbool().default(true),
-  balancerSubnets: z
-    .string()
-    .default('any')
-    .transform((ids) => (ids === 'any' ? undefined : ids.split(' '))),
+  publicBalancer: z.stringbool(),
+  balancerSubnets: z.string().transform((ids) => (ids === 'any' ? undefined : ids.split(' '))),
 })
 
 /** What the stack allows a pull request. IAM enforces it; a run only reads it to refuse early. */
 export type CostBudget = z.output<typeof budgetSchema>
 
-/** The budget in the tags of a role; undefined for the main role, and for the roles of an earlier stack. */
-export const budgetOf = (tags: Tags): CostBudget | undefined =>
-  budgetSchema.safeParse(
-    Object.fromEntries(Object.entries(setupTags).map(([name, key]) => [name, tags[key]])),
-  ).data
+/** The budget in the tags of a role; undefined if it has none, like the main role. */
+export function budgetOf(roleTags: Tags): CostBudget | undefined {
+  const tags = withBalancerLimits(roleTags)
+  const values = Object.entries(setupTags).map(([name, key]) => [name, tags[key]])
+  return budgetSchema.safeParse(Object.fromEntries(values)).data
+}
 
 /** What machines use, or would use. */
 export interface Usage {

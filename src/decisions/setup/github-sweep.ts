@@ -55,7 +55,7 @@ ${login}
           [ "$STATE" = open ] || body="$run passed."
           # Also the issue from before the region was set.
           numbers=$(issues '?creator=github-actions%5Bbot%5D&sort=updated&per_page=100' |
-            jq '.[] | select(.title == env.TITLE or (env.STATE == "closed" and (.title | test("^\\(env.FAILS)( in ?)?$")))).number')
+            jq '.[] | select(.title == env.TITLE or (env.STATE == "closed" and .title == env.FAILS)).number')
           for number in $numbers; do
             issues "/$number" --request PATCH --data "$(jq --null-input --arg body "$body" '{$body, state: env.STATE}')" | jq -r .html_url
           done

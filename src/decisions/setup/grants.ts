@@ -1,4 +1,3 @@
-import { pinnedPermissions } from '../../compat/decisions/earlier-runs.ts'
 import { permissions } from '../permissions/all-permissions.ts'
 import { OWN_ACCOUNT } from '../permissions/bucket-permissions.ts'
 import { ec2, on, type Permission, type PolicyRole, sweep } from '../permissions/permission.ts'
@@ -15,10 +14,7 @@ const keyOf = ({ action, resource, condition }: Permission) => JSON.stringify([a
 const distinct = (rows: readonly Permission[]) => [...new Map(rows.map((row) => [keyOf(row), row])).values()]
 
 /** The rows that both roles get. */
-export const commonPermissions = distinct([
-  ...permissions.filter(({ roles }) => roles.some(isCommon)),
-  ...pinnedPermissions,
-])
+export const commonPermissions = distinct(permissions.filter(({ roles }) => roles.some(isCommon)))
 const commonKeys = new Set(commonPermissions.map(keyOf))
 
 // A launch can switch on stop protection, for which IAM has no condition key. Only a stack gives the sweep an age limit, so sweep.json lacks this.

@@ -29,7 +29,7 @@ export const setupTags = {
 /** The host name of the OIDC issuer. */
 export const issuerOf = ({ gitlab }: Repository): string => gitlab ?? 'token.actions.githubusercontent.com'
 
-/** The hash tells a-b/c from a/b-c. Names of roles must not begin with `rke2-`, because earlier policies may delete such roles. */
+/** The hash tells a-b/c from a/b-c. Names of roles must not begin with `rke2-`, because that prefix is for the roles of nodes. */
 export function setupNames(repository: Repository) {
   const path = repository.path.toLowerCase()
   const hash = createHash('sha256')

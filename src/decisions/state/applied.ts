@@ -1,5 +1,5 @@
 import { step } from '../../runtime/next-step.ts'
-import type { KnownSettings, StoredSettings } from '../settings/kept-settings.ts'
+import type { KnownSettings } from '../settings/kept-settings.ts'
 import type { ClusterView } from './cluster-view.ts'
 import { NEVER, neverExpires } from './expiry.ts'
 import { latestTime, timeTag } from './tags.ts'
@@ -10,8 +10,6 @@ export interface Applied {
   readonly expiresAt: number | null
   /** How many backups its schedule keeps; null without a schedule. */
   readonly backupKeep: number | null
-  /** The settings whose files its API server reads. */
-  readonly policies: readonly string[]
 }
 
 type AppliedLifetime = Pick<ClusterView, 'name' | 'expiresAt' | 'heldUntil' | 'disagreement'>
@@ -57,12 +55,3 @@ export function describeStalePruning(
     ? `${name}: backup-keep is ${wanted}, but a server has missed that change and may delete all but the last ${kept} backups. To update it, run ${step('backup')}`
     : undefined
 }
-
-/** The settings that servers use although none is stored, as after a release that doesn't know the value has stored the others. */
-export const findLostPolicies = (
-  { settings, pending }: StoredSettings,
-  servers: readonly Applied[],
-): string[] =>
-  [...new Set(servers.flatMap(({ policies }) => policies))].filter((name) =>
-    [settings, ...pending].every((one) => !one[name]),
-  )

@@ -1,5 +1,4 @@
 import * as z from 'zod'
-import { ANYBODY } from '../../compat/decisions/earlier-runs.ts'
 import type { Life } from '../../runtime/process-mark.ts'
 
 /** The value of a lease in Parameter Store: which run is using the cluster. */
@@ -16,7 +15,7 @@ export const leaseText = z.object({
   seconds: z.number().int().positive(),
   /** The process that wrote it; empty if unknown. */
   process: z.string(),
-  /** The job that wrote it, if known. Older leases lack it, especially those written on GitHub. */
+  /** The job that wrote it, if known. */
   job: z.string().optional(),
   /** Its job has only loaded images or taken backups, which other jobs of the run may do too. */
   shared: z.boolean().optional(),
@@ -99,8 +98,7 @@ type NamedRun = Pick<LeaseText, 'run' | 'repository'>
 
 /** Whether two names mean the same run. The attempt is ignored, because re-run jobs belong to the same run. */
 export const isSameRun = (one: NamedRun, other: NamedRun): boolean =>
-  one.repository === other.repository &&
-  (parts(one.run)[0] === parts(other.run)[0] || [one.run, other.run].includes(ANYBODY))
+  one.repository === other.repository && parts(one.run)[0] === parts(other.run)[0]
 
 function parts(run: string): [id: string, attempt: number] {
   const [, id = run, attempt = '0'] = /^(\d+)-(\d+)$/.exec(run) ?? []

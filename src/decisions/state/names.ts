@@ -32,8 +32,6 @@ export const names = {
   kubeconfig: (cluster: string) => `${OWN_PATH}${cluster}/kubeconfig`,
   // Outside the path that nodes may read and write. A cluster's name can't contain a dot.
   settings: (cluster: string) => `${OWN_PATH}settings.${cluster}`,
-  /** A copy of the settings that their oldest writers don't know, and drop when they store the others. */
-  newerSettings: (cluster: string) => `${OWN_PATH}settings.${cluster}/newer`,
   /** The id of the save that a copy comes from, until the copy has started. */
   copySource: (cluster: string) => `${OWN_PATH}settings.${cluster}/copy`,
   /** The container images that were loaded, and their archives in buckets of the user's. */
@@ -48,7 +46,7 @@ export const names = {
     `${OWN_PATH}saved.${id}/${part}`,
   leases: (cluster: string) => `${OWN_PATH}lease.${cluster}`,
   lease: (cluster: string, number: number) => `${OWN_PATH}lease.${cluster}/${number}`,
-  /** What a deletion that has begun must still delete. Below the leases, because the roles of every release may write there. */
+  /** What a deletion that has begun must still delete. Below the leases, where every role that deletes may write. */
   deletionRecord: (cluster: string) => `${OWN_PATH}lease.${cluster}/deletion`,
 } as const
 

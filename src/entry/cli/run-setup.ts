@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process'
 import { existsSync, readFileSync, statSync } from 'node:fs'
 import * as z from 'zod'
-import { describeBudget, describeUpdate } from '../../decisions/setup/budget-notes.ts'
+import { describeBudget } from '../../decisions/setup/budget-notes.ts'
 import {
   type Deployment,
   deployCommand,
@@ -15,8 +15,7 @@ import { DEFAULT_BRANCH, setupTemplate, templateDescription } from '../../decisi
 import { idKeyOf, trustedSubjects } from '../../decisions/setup/trust.ts'
 import { awsClients } from '../../platform/aws/clients.ts'
 import { callerIdentity, type Identity } from '../../platform/aws/identity.ts'
-import { findUseWithoutBudget } from '../../platform/aws/pull-request-use.ts'
-import { firstLineOf, UserError } from '../../runtime/errors.ts'
+import { UserError } from '../../runtime/errors.ts'
 import { parseInputs } from '../../runtime/inputs.ts'
 import { writeTextFile } from '../../runtime/write-fault.ts'
 import type { CommandCall } from './commands.ts'
@@ -59,8 +58,6 @@ export async function runSetup(call: CommandCall): Promise<number> {
   // Not wrapped, because people paste it.
   if (call.output !== 'json') process.stdout.write(instructions(deployment))
   // The warning comes last, where the user sees it.
-  const update = account && region && (await checkUpdate(deployment, region))
-  if (update) process.stderr.write(`\nwarning: ${update}\n`)
   const spelling = findOtherSpelling(repository)
   if (spelling)
     process.stderr.write(
@@ -106,14 +103,6 @@ const findAccount = (region: string): Promise<Identity | undefined> =>
     setTimeout(resolve, ACCOUNT_MS, undefined).unref()
     callerIdentity(awsClients(region).sts).then(resolve, () => resolve(undefined))
   })
-
-/** A warning if the stack exists without a budget, or if that can't be told. */
-const checkUpdate = (deployment: Deployment, region: string): Promise<string | undefined> =>
-  findUseWithoutBudget(awsClients(region), setupNames(deployment).pullRequestRole).then(
-    (use) => use && describeUpdate(use, region),
-    (error: unknown) =>
-      `if the stack exists, compare its clusters with the budget before you update it. setup could not: ${firstLineOf(error)}`,
-  )
 
 function instructions(deployment: Deployment): string {
   const { file, path, branch, account, region, gitlab } = deployment

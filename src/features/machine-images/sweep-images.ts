@@ -5,7 +5,6 @@ import { type ImageDecision, keepIfHeld } from '../../decisions/state/expiry.ts'
 import { ABSENT, mergeReadings, type TimeReading } from '../../decisions/state/read-time.ts'
 import { tagKeys } from '../../decisions/state/tags.ts'
 import { snapshotCosts } from '../../phases/plan/estimate-cost.ts'
-import { awsCode } from '../../platform/aws/errors.ts'
 import { findInstances, instancesOfImages } from '../../platform/aws/instances.ts'
 import { UserError } from '../../runtime/errors.ts'
 import { OUTCOME } from '../../runtime/events.ts'
@@ -60,13 +59,7 @@ export async function sweepImages(context: ImageContext, failures: unknown[]): P
   ])
   const decided = found.flatMap((one) => (one.status === 'fulfilled' ? one.value : []))
   const error: unknown = found.find((one) => one.status === 'rejected')?.reason
-  // The policy of an older version does not allow the search. It must not fail the sweep of clusters.
-  if (awsCode(error) === 'UnauthorizedOperation' && !context.unwanted?.length)
-    context.log.info(
-      'skipped images from bake-image, because the role may not list them. Its policy is older than policies/sweep.json',
-      OUTCOME,
-    )
-  else if (error) failures.push(error)
+  if (error) failures.push(error)
   if (!decided.length) return []
   const priced = { ...context, spentOn: await snapshotCosts(context) }
   const swept: SweptImage[] = []

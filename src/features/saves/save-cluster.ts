@@ -11,7 +11,6 @@ import { userTags } from '../../decisions/state/user-tags.ts'
 import { describeMissingCluster } from '../../phases/known-clusters.ts'
 import { retireManifests } from '../../phases/nodes/prepare-restart.ts'
 import { stopMachines } from '../../phases/provision/switch-machines.ts'
-import { awsCode } from '../../platform/aws/errors.ts'
 import { ANY_STATE, findInstances } from '../../platform/aws/instances.ts'
 import { tagResources } from '../../platform/aws/leftovers.ts'
 import { writeParts } from '../../platform/aws/parameter-parts.ts'
@@ -203,16 +202,12 @@ function awaitImages(context: Context, { id, name, nodes }: Begun, what: 'snapsh
   const { aws, spec } = context
   const withinSeconds = Math.max(IMAGE_HOURS * 3600, spec.timeout)
   const next = `Run ${thisStep()} again to keep waiting. If ${spec.clusterName} is stopped, ${step('cluster')} starts it.`
-  let showsProgress = what === 'images'
-  const describeProgress = async (ids: readonly string[]) => {
-    try {
-      return showsProgress ? `${await fetchSnapshotProgress(aws.ec2, ids)}% copied, ` : ''
-    } catch (error) {
-      // Older policies deny the call, and hours of denied calls set off alarms.
-      showsProgress = awsCode(error) !== 'UnauthorizedOperation'
-      return ''
-    }
-  }
+  // The percentage is not worth failing a save for.
+  const describeProgress = (ids: readonly string[]) =>
+    fetchSnapshotProgress(aws.ec2, ids).then(
+      (percent) => `${percent}% copied, `,
+      () => '',
+    )
   const probe = async (secondsLeft: number): Promise<Probe<Save>> => {
     const all = await findTaggedImages(aws.ec2, tagKeys.saved)
     const images = all.filter(({ tags }) => tags[tagKeys.saved] === id)
@@ -225,7 +220,8 @@ function awaitImages(context: Context, { id, name, nodes }: Begun, what: 'snapsh
     const ready = images.filter((one) => (what === 'images' ? !isPending(one) : one.hasSnapshots)).length
     const done = ready === nodes.length && (await findSaves(aws, name)).find((one) => one.id === id)
     if (done) return { done }
-    const copied = await describeProgress(images.flatMap(({ snapshotIds }) => snapshotIds))
+    const copied =
+      what === 'images' ? await describeProgress(images.flatMap(({ snapshotIds }) => snapshotIds)) : ''
     return { notYet: `${ready} of ${nodes.length} ready, ${copied}${Math.floor(waited / 60)} min` }
   }
   const timeoutError = (missing: string) =>

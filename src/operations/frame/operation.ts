@@ -6,17 +6,16 @@ import type { Requested } from '../../context/read-spec.ts'
 import { resolveSettings } from '../../context/resolve-settings.ts'
 import { describeUnapplied } from '../../decisions/settings/desired-settings.ts'
 import { hostPortFaults } from '../../decisions/settings/exposed-ports.ts'
-import { parseSettings, parseStored } from '../../decisions/settings/kept-settings.ts'
+import { parseSettings } from '../../decisions/settings/kept-settings.ts'
 import { settingsError } from '../../decisions/settings/settings.ts'
 import { defaults } from '../../decisions/settings/spec.ts'
-import { describeStalePruning, findLostPolicies } from '../../decisions/state/applied.ts'
+import { describeStalePruning } from '../../decisions/state/applied.ts'
 import { assertClusterExists } from '../../phases/known-clusters.ts'
 import { reportLifetime } from '../../phases/lifetime/report-lifetime.ts'
 import { checkUnfinished, type Tolerance } from '../../phases/unfinished.ts'
 import { currentCloud } from '../../platform/aws/cloud.ts'
 import type { DeferredAbort } from '../../runtime/defer-abort.ts'
 import type { ActionIo } from '../../runtime/define-action.ts'
-import { step } from '../../runtime/next-step.ts'
 import type { MeasuredChange } from '../../verify/measure-change.ts'
 import type { Finding } from '../../verify/report/report.ts'
 import type { Verification } from '../../verify/verify-run.ts'
@@ -139,11 +138,7 @@ export function reportChanges(context: Context): void {
 /** Warns where the servers act on something else than the stored settings say. */
 function warnAboutServers({ changes, log, spec }: Context): void {
   if (!changes?.stored) return
-  const { applied, stored, after } = changes
+  const { applied, stored } = changes
   const pruning = describeStalePruning(spec.clusterName, parseSettings(stored), applied)
   if (pruning) log.warning(pruning)
-  for (const name of findLostPolicies(parseStored(after), applied))
-    log.warning(
-      `the servers of ${spec.clusterName} use a file for ${name}, but the stored settings lack it, as after a run of an earlier release. New servers and restores won’t get it. Run ${step('cluster', { [name]: 'FILE' })}, with the file that they have`,
-    )
 }

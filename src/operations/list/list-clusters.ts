@@ -1,4 +1,3 @@
-import { guessTopology } from '../../compat/decisions/applied-settings.ts'
 import type { Context } from '../../context/context.ts'
 import { describeRemains } from '../../decisions/failures/remaining-costs.ts'
 import type { Spent } from '../../decisions/price/cost-so-far.ts'
@@ -8,6 +7,7 @@ import { ageLimitOf, endOfLimit, isOfPullRequest } from '../../decisions/state/a
 import { describeStalePruning } from '../../decisions/state/applied.ts'
 import { viewOf, withHold } from '../../decisions/state/cluster-view.ts'
 import { describeUnreadable } from '../../decisions/state/expiry.ts'
+import { guessTopology } from '../../decisions/state/guess-topology.ts'
 import { isDeletionRecord, OWN_PATH } from '../../decisions/state/names.ts'
 import { clusterNodes } from '../../decisions/state/nodes.ts'
 import { latestTime, tagKeys, timeTag } from '../../decisions/state/tags.ts'

@@ -1,6 +1,6 @@
-import { withAllUnknown } from '../../compat/context/earlier-settings.ts'
 import { passOnSettings } from '../../context/chain.ts'
 import type { Context } from '../../context/context.ts'
+import { withAllUnknown } from '../../context/unknown-settings.ts'
 import { withBuiltImages } from '../../features/container-images/phases/with-images.ts'
 import { holdOnFailure } from '../../phases/lifetime/hold.ts'
 import { storeRegistries } from '../../phases/nodes/install-on.ts'
@@ -34,7 +34,7 @@ export const beginChain: Operation<ProvisionInputs, UpPlan, CostOutput> = {
     const mayDelete = plan.mayDelete && inputs.teardown !== undefined
     const { restore, copy } = plan
     const start = { action: 'provision-nodes', restore, copy } as const
-    // Older workflows have no input `teardown`, and may give settings to their later steps.
+    // Without `teardown`, a workflow may give settings to its later steps.
     const provision = (context: Context) =>
       runStart(inputs.teardown ? withAllUnknown(context) : context, start)
     return {

@@ -112,7 +112,7 @@ async function connectOnRequest(
 ): Promise<void> {
   if (isStart && currentCloud().endsWithJob) return await openApiAccess(context, io)
   if (!('api-access' in (context.changes?.chosen ?? {}))) return
-  // Older workflows give all steps one config, and rely on this step leaving their KUBECONFIG alone.
+  // A config that all steps share is no order to replace the job's own KUBECONFIG.
   const keeps = hasOwnKubeconfig(io) && 'api-access' in readRequest(given).requested.chosen
   const warn = () =>
     io.log.warning(

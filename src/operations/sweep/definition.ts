@@ -27,7 +27,7 @@ export const sweep = defineOperation({
     images:
       'Every baked image and saved cluster that was found, as a JSON list: id, content, decision (keep, remove), why, removed, gib (of its snapshots) and usd (their cost so far).',
     report:
-      'Every cluster that was found, as a JSON list: name, decision (keep, mark, remove), why, removed, expiresAt, run, repository, resources, usd (its cost so far) and found (its resources by kind). `fate` and `stood` are aliases of `decision` and `found`.',
+      'Every cluster that was found, as a JSON list: name, decision (keep, mark, remove), why, removed, expiresAt, run, repository, resources, usd (its cost so far) and found (its resources by kind).',
   },
   run: async (given, io): Promise<unknown> => (await import('./sweep.ts')).runSweep(given, io),
   command: {

@@ -3,7 +3,6 @@ import { type IamEntity, whyStray } from '../../decisions/setup/stray-roles.ts'
 import type { AgeLimit } from '../../decisions/state/age-limit.ts'
 import { clustersIn, describeUnreadable } from '../../decisions/state/expiry.ts'
 import { deleteProfile, deleteRole, removeFromProfile } from '../../platform/aws/delete-roles.ts'
-import { ignoreErrors } from '../../platform/aws/errors.ts'
 import { findOwnProfiles, findOwnRoles } from '../../platform/aws/iam-entities.ts'
 import { AttachedError } from '../../platform/aws/role-attachments.ts'
 import { describeError } from '../../runtime/errors.ts'
@@ -29,8 +28,7 @@ export async function sweepRoles(
   const swept: string[] = []
   // Roles first, which empties their profiles.
   for (const find of [findOwnRoles, findOwnProfiles]) {
-    // An older policy may not list profiles. If roles can't be listed either, the search for clusters reports that.
-    for (const entity of (await ignoreErrors(['AccessDenied'], find(aws.iam)).catch(fail)) ?? []) {
+    for (const entity of (await find(aws.iam).catch(fail)) ?? []) {
       const why = whyStray(entity, { region: aws.region, now: clock.now(), limit })
       if (!why) warnIfUnreadable(context, entity, clusters)
       if (why && !context.signal.aborted && (await sweepOne(context, entity, why).catch(fail)))

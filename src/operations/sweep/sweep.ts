@@ -44,11 +44,10 @@ export async function runSweep(
   if (failures.length) throw new AggregateError(failures)
 }
 
-/** The output `report`. Workflows read its keys: `fate` and `stood` are earlier names that stay as aliases. */
+/** The output `report`. Workflows read its keys. */
 const toReport = (swept: SweptCluster) => ({
   name: swept.name,
   decision: swept.decision,
-  fate: swept.decision,
   why: swept.why,
   removed: swept.removed,
   expiresAt: Number.isNaN(swept.expiresAt) ? null : timeTag(swept.expiresAt),
@@ -57,7 +56,6 @@ const toReport = (swept: SweptCluster) => ({
   resources: swept.resources,
   ...(swept.spent && costToReport(swept.spent)),
   found: swept.resourceNames,
-  stood: swept.resourceNames,
 })
 
 /** The output `images`. */

@@ -8,12 +8,10 @@ import { isBalanced } from '../../decisions/network/port-matrix.ts'
 import { names } from '../../decisions/state/names.ts'
 import type { ClusterNode } from '../../decisions/state/nodes.ts'
 import { currentCloud } from '../../platform/aws/cloud.ts'
-import { awsCode } from '../../platform/aws/errors.ts'
 import { canFallBack, describeFailedCall, warnOfFallback } from '../../platform/aws/fallback.ts'
 import { readSecret, writeSecret } from '../../platform/aws/parameters.ts'
 import type { Balancer } from '../../platform/balancer/balancer.ts'
 import { setHealthProtocol, targetHealth } from '../../platform/balancer/target-groups.ts'
-import { messageOf } from '../../runtime/errors.ts'
 import { DETAIL } from '../../runtime/events.ts'
 import { formatNames } from '../../runtime/name-ranges.ts'
 import { waitFor } from '../../runtime/wait-for.ts'
@@ -165,9 +163,7 @@ export async function updateHealthChecks(context: Context, balancer: Balancer): 
     await Promise.all(outdated.map(({ arn }) => setHealthProtocol(aws.elb, arn, protocol)))
   } catch (error) {
     if (protocol === 'TCP' || !canFallBack(error, context.signal)) throw error
-    const keeps = `the load balancer keeps its ${TCP_ONLY}`
-    if (awsCode(error) !== 'AccessDenied') return warnOfFallback(context, keeps, describeFailedCall(error))
-    return log.notice(`${keeps}. HTTPS checks need this release’s policies/deploy.json: ${messageOf(error)}`)
+    return warnOfFallback(context, `the load balancer keeps its ${TCP_ONLY}`, describeFailedCall(error))
   }
   log.info(`the load balancer checks the API servers with ${protocol}`, DETAIL)
   if (protocol === 'HTTPS' && currentCloud().hasUnprovenHealthChecks) await noteSwitch(context, balancer)

@@ -1,8 +1,6 @@
 import type { TeardownContext } from '../../context/teardown-context.ts'
 import { readHold } from '../../decisions/state/hold.ts'
 import { ABSENT, type TimeReading } from '../../decisions/state/read-time.ts'
-import { awsCode } from '../../platform/aws/errors.ts'
-import { describeFailedCall, warnOfFallback } from '../../platform/aws/fallback.ts'
 import { findInstances } from '../../platform/aws/instances.ts'
 import { volumesBy } from '../../platform/aws/leftovers.ts'
 import { findListeners } from '../../platform/balancer/tagged-balancers.ts'
@@ -27,14 +25,7 @@ export async function findHold(context: HoldContext, { ours }: Scope): Promise<T
         found.map(({ id }) => id),
       ),
     ),
-    findListeners(aws.elb, resourceIds(ours.filter(({ type }) => type === 'balancer'))).catch(
-      (error: unknown) => {
-        if (awsCode(error) !== 'AccessDenied') throw error
-        const instead = 'holds on listeners are not read. Give the role the current policies/sweep.json'
-        warnOfFallback(context, instead, describeFailedCall(error))
-        return []
-      },
-    ),
+    findListeners(aws.elb, resourceIds(ours.filter(({ type }) => type === 'balancer'))),
   ])
   const all = [...ours, ...listeners, ...disks.filter(({ outlives }) => !outlives)]
   return readHold(...all.map(({ tags }) => tags))

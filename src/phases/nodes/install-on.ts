@@ -1,5 +1,5 @@
-import { ensureAgentToken } from '../../compat/context/shared-token.ts'
 import type { Context } from '../../context/context.ts'
+import { ensureAgentToken } from '../../context/ensure-agent-token.ts'
 import { ownerTags } from '../../context/ownership.ts'
 import { configText, serverConfig } from '../../decisions/node-config/rke2-config.ts'
 import { secretsIn } from '../../decisions/rke2/registries.ts'

@@ -1,4 +1,3 @@
-import { distinctRoles, findNodeRoles } from '../../compat/context/node-roles.ts'
 import type { Context } from '../../context/context.ts'
 import type { Permit } from '../../context/destroy.ts'
 import { confirmTokens, ensureToken } from '../../context/ensure-token.ts'
@@ -18,8 +17,8 @@ import {
   type Role,
 } from '../../decisions/state/nodes.ts'
 import { clusterTags, type Tags, tagKeys } from '../../decisions/state/tags.ts'
+import { distinctRoles, findNodeRoles } from '../../migrations/shared-role.ts'
 import { tryTagging, tryUnlocking } from '../../platform/aws/dry-run.ts'
-import { ignoreErrors } from '../../platform/aws/errors.ts'
 import type { Image } from '../../platform/aws/find-image.ts'
 import { ensureInstanceProfile } from '../../platform/aws/instance-profile.ts'
 import { findProtections } from '../../platform/aws/instance-protection.ts'
@@ -149,12 +148,8 @@ async function removalObstacles({ aws }: Context, instances: readonly ClusterNod
   for (const node of instances) {
     const { name, instanceId } = node
     const unlocks = isLockedByUs(node) && (await tryUnlocking(aws.ec2, instanceId)).allowed === true
-    // Older policies don't allow this. Then the error of the termination has the same command.
-    const commands = await ignoreErrors(
-      ['UnauthorizedOperation'],
-      findProtections(aws.ec2, instanceId, { unlocks }),
-    )
-    if (commands?.length)
+    const commands = await findProtections(aws.ec2, instanceId, { unlocks })
+    if (commands.length)
       obstacles.push(
         `${name} is protected from termination. To remove the protection: ${commands.join(' && ')}`,
       )

@@ -1,7 +1,7 @@
-import { assertLaunchable } from '../../compat/context/earlier-settings.ts'
 import type { Context } from '../../context/context.ts'
 import { ownerTags } from '../../context/ownership.ts'
 import { hasStarted } from '../../context/progress.ts'
+import { assertLaunchable } from '../../context/unknown-settings.ts'
 import { hasMajority, runRecoverHint } from '../../decisions/machines/join-plan.ts'
 import { allResources, missingResources } from '../../decisions/machines/new-resources.ts'
 import type { QuotaUse } from '../../decisions/machines/quota.ts'

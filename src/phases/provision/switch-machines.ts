@@ -1,7 +1,7 @@
-import { assertTimersWait } from '../../compat/phases/earlier-timers.ts'
 import type { Context } from '../../context/context.ts'
 import { allNodes, type ClusterNode, idsOf } from '../../decisions/state/nodes.ts'
 import { tagKeys } from '../../decisions/state/tags.ts'
+import { assertTimersWait } from '../../migrations/early-timers.ts'
 import {
   type StartRefusal,
   stopInstances,

@@ -25,7 +25,7 @@ export const account = z.object({
       sources: z.record(z.string(), z.string().optional()),
       /** Whether a post step stops it, so that clusters need no teardown. */
       endsWithJob: z.boolean(),
-      /** Whether its machines share one installation of RKE2. An older local cloud does not say. */
+      /** Whether its machines share one installation of RKE2. */
       isPreinstalled: z.boolean().optional(),
     })
     .optional(),

@@ -93,7 +93,7 @@ export async function deleteRole(iam: IAMClient, RoleName: string, force: boolea
   throw attachedError(`the role ${RoleName}`, attached, hasManaged || !foreign.every(isBelowOurPath))
 }
 
-/** The inline policies and instance profiles of a role; none without the current sweep.json, which alone allows these calls. */
+/** The inline policies and instance profiles of a role; none without sweep.json, which alone allows these calls. */
 async function findAttached(client: IAMClient, RoleName: string) {
   const codes = ['AccessDenied', 'NoSuchEntity']
   const [policies = [], profiles = []] = await Promise.all([

@@ -19,7 +19,7 @@ export interface DeletionRecord {
 
 export const NO_RECORD: DeletionRecord = { ids: [], parts: [] }
 
-// Older records also have guesses. The releases that wrote them read every part, whatever its name.
+// A part without this prefix proves nothing.
 const PROVEN = 'proven-'
 
 const partSchema = z.array(z.string())

@@ -39,8 +39,8 @@ function setupHint(action: string | undefined, message: string): string | undefi
   if (role === 'pull-request')
     return `The role for pull requests only works on clusters and saves whose name starts with ${PULL_REQUEST_PREFIX}, and in the regions of the stack’s parameter PullRequestRegions, by default the stack’s own. Use such a name and region. If the stack is from an earlier release, run setup and deploy it again. docs/aws-account.md lists what else needs the role for the default branch.`
   if (action === 'iam:PutRolePolicy' || action === 'iam:CreateRole')
-    return 'This run’s role only creates and changes roles that have the permissions boundary of its stack. Remove the input permissions-boundary. For a cluster that is older than the stack, see "Move from an earlier role" in docs/earlier-releases.md.'
-  return 'The stack from rke2-action setup does not allow this. If it is from an earlier release, run setup and deploy the stack again. docs/aws-account.md lists what needs more.'
+    return 'This run’s role only creates and changes roles that have the permissions boundary of its stack. Remove the input permissions-boundary. For a cluster that was created without the stack, see "Clusters from before the stack" in docs/aws-account.md.'
+  return 'The stack from rke2-action setup does not allow this. After an update of rke2-action, run setup and deploy the stack again. docs/aws-account.md lists what needs more.'
 }
 
 /** EC2 has the same code for a region that is not enabled, and for a Marketplace image without a subscription. */

@@ -7,10 +7,7 @@ import { readSecret, writeSecret } from './parameters.ts'
 /** The size limit of a free parameter in Parameter Store, in characters. */
 export const PART_SIZE = 4096
 
-/**
- * While several parts are overwritten, the first one has this value, and the folder `draft` has a whole copy of the new text. Releases without
- * drafts can't parse that, so they stop instead of using a mix of two texts.
- */
+/** While several parts are overwritten, the first one has this value, and the folder `draft` has a whole copy of the new text. */
 const SEE_DRAFT = '@draft'
 
 export interface Parts {
@@ -39,10 +36,6 @@ export async function readParts(ssm: SSMClient, path: string): Promise<string | 
   const parts = stored[0] === SEE_DRAFT ? await fetchParts(ssm, `${path}/draft`) : stored
   return parts.length ? parts.join('') : undefined
 }
-
-/** Whether the last write was interrupted, so that earlier releases can't read the text until it is written again. */
-export const isDraft = async (ssm: SSMClient, path: string): Promise<boolean> =>
-  (await readSecret(ssm, `${path}/1`)) === SEE_DRAFT
 
 /** Stores a text in as many parameters as it needs. Wherever this is interrupted, `readParts` returns the old text or the new one. */
 export async function writeParts(ssm: SSMClient, path: string, { text, pause, ...options }: Parts) {

@@ -4,7 +4,7 @@ import { backgroundProcess } from '../../runtime/background-process.ts'
 import { account } from '../aws/account.ts'
 import { jobFile, jobFlag, stepState } from './job-store.ts'
 
-// All that a job remembers between its steps. A job may mix releases, so the files keep their formats.
+// All that a job remembers between its steps.
 
 const chain = z.object({
   /** `provisioned` after provision-nodes, `started` after install-cilium. */

@@ -19,7 +19,6 @@ export const findApplied = ({ withVersions = false } = {}) =>
         .transform((seconds) => seconds * 1000)
         .nullable(),
       backupKeep: z.int().nullable(),
-      policies: z.array(z.enum(['audit-policy', 'pod-security'])),
     }),
     timeoutSeconds: 30,
   })

@@ -1,7 +1,7 @@
-import { sortOutRounded } from '../../compat/decisions/rounded-labels.ts'
 import { leftoverNodesAdvice, showsEveryMachine } from '../../decisions/failures/last-resort.ts'
 import { type ExpectedNodes, expectedNodes } from '../../decisions/settings/labels-and-taints.ts'
 import type { ClusterNode, ClusterNodes, MachineCounts } from '../../decisions/state/nodes.ts'
+import { RESPELLED_REMEDY, sortOutRounded } from '../../migrations/rounded-labels.ts'
 import { firstLines, formatNames, groupedEvidence, type Remark, shorten } from '../../runtime/name-ranges.ts'
 import { step } from '../../runtime/next-step.ts'
 import { isOrAre, pluralize } from '../../runtime/pluralize.ts'
@@ -76,12 +76,7 @@ export function evaluateNodes(
     respelled.map((one) => `${formatNames(names)}: ${one}`),
   )
   if (respelled.length)
-    return warn(
-      'labels-respelled',
-      shorten(respelled, SHOWN),
-      'Earlier releases read such values as numbers. Correct them with kubectl label node --overwrite or kubectl taint node --overwrite, since new nodes get them as written.',
-      { evidence },
-    )
+    return warn('labels-respelled', shorten(respelled, SHOWN), RESPELLED_REMEDY, { evidence })
   const cordoned = groups.flatMap((group) => (group.cordoned ? group.names : []))
   if (cordoned.length)
     return warn(

@@ -42,8 +42,7 @@ const MAX_NODES = 24
 /** A table of the connections between nodes. Undefined if the report doesn't have them. */
 export function connectionsHtml({ cluster, topology, findings }: Report): Markup | undefined {
   const found = findings.find(({ name }) => name === 'connectivity')
-  // The oldest reports have no list. Without a failure it would be empty.
-  const unreached = found?.unreached ?? (found?.status === 'pass' && !found.paths ? [] : undefined)
+  const unreached = found?.unreached
   if (!unreached || topology.length < 2) return undefined
   const each = topology.length <= MAX_NODES
   const groupOf = ({ name, role, zone }: Machine) =>

@@ -110,7 +110,7 @@ ${remedy && html`<p>What to do: ${short(remedy, MAX_DETAIL)}</p>`}
 </details>`
 }
 
-/** A bar for when a check ran. The oldest reports don't say when it began. */
+/** A bar for when a check ran. */
 function timeBar({ startedAfter, seconds }: Finding, total: number): Markup {
   if (startedAfter === undefined || !total) return html`<span></span>`
   const percent = (value: number) => ((value / total) * 100).toFixed(1)
@@ -173,17 +173,14 @@ function figureHtml(figure: Finding['figures'][number]): Markup {
 }
 
 /** Bars of successful requests with failed ones on top. The background is red while none succeeded, and each event has a line. */
-function curve({ what, stepSeconds, answered, failed, gaps }: Requests, events: Events): Markup {
+function curve({ what, stepSeconds, answered, failed, gaps = [] }: Requests, events: Events): Markup {
   const steps = answered.map((good, at) => ({ good, bad: failed[at] ?? 0 }))
   const most = Math.max(1, ...steps.map(({ good, bad }) => good + bad))
   const bar = (from: number, to: number, at: number) =>
     from === to ? '' : `M${at} ${most - from}V${most - to}h1V${most - from}z`
   const along = (seconds: number) => (seconds / stepSeconds).toFixed(2)
   const paths = {
-    // Older reports have no gaps, only steps.
-    outage: gaps
-      ? gaps.map(({ after, seconds }) => `M${along(after)} 0V${most}h${along(seconds)}V0z`)
-      : steps.map(({ good }, at) => (good ? '' : bar(0, most, at))),
+    outage: gaps.map(({ after, seconds }) => `M${along(after)} 0V${most}h${along(seconds)}V0z`),
     pass: steps.map(({ good }, at) => bar(0, good, at)),
     fail: steps.map(({ good, bad }, at) => bar(good, good + bad, at)),
     event: events.map(({ after }) => `M${along(after)} 0v${most}`),

@@ -136,7 +136,7 @@ test.each([
   }
 })
 
-test('a policy that an earlier release stored in braces is no change', () => {
+test('a policy that is stored in braces is no change', () => {
   const text = '{ apiVersion: audit.k8s.io/v1, kind: Policy, rules: [{ level: Metadata }] }'
   const file = readAll({ 'audit-policy': text })['audit-policy']
   expect(file).toMatch(/^apiVersion: /)

@@ -178,11 +178,8 @@ test('a setting that needs a restart is pending until all nodes have it, also if
   expect(runOn(back.after, {}, { restarts: true }).spec.rke2Config).toEqual({})
 })
 
-test('an unknown value stays unknown until the user gives one, also where an earlier release stored null for it', () => {
-  const { spec, unknown, after } = runOn(
-    '{"server-labels":null,"server-taints":null,"cluster-cidr":null}',
-    {},
-  )
+test('an unknown value stays unknown until the user gives one', () => {
+  const { spec, unknown, after } = runOn('{"unknown":["server-labels","server-taints","cluster-cidr"]}', {})
   expect(spec).toMatchObject({ serverLabels: [], serverTaints: [] })
   expect(unknown).toEqual(['server-labels', 'server-taints', 'cluster-cidr'])
   expect(parseStored(after).settings['server-labels']).toBe(UNKNOWN)

@@ -96,7 +96,7 @@ test.each([
   ])
 })
 
-test('a script that an earlier release has stored stays, with its group', () => {
+test('a stored script that a new run would refuse stays, with its group', () => {
   const settings = { 'node-groups': [{ name: 'a', count: 0, 'node-setup': '#cloud-boothook\nreboot\n' }] }
   expect(parseSettings(settingsText(settings))).toEqual(settings)
 })

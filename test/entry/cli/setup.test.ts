@@ -1,14 +1,10 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
-import { expect, jest, test } from '@jest/globals'
+import { expect, test } from '@jest/globals'
 import { parse } from 'yaml'
 import { pullRequestWorkflow, sweepWorkflow } from '../../../src/decisions/setup/instructions.ts'
-import { provisionNodes } from '../../../src/phases/provision-nodes.ts'
-import { createRole, deployStack, earlierTemplate } from '../../security/stack.ts'
 import { fakeCluster } from '../../simulator/fake-cluster.ts'
 import { FILE, mainRole, pullRequestRole, root, setup } from './call-setup.ts'
-
-const EARLIER = earlierTemplate()
 
 test('without credentials or a region it writes one file, also twice, and the workflow uses variables', async () => {
   const text = await setup()
@@ -38,49 +34,11 @@ test('it says what stops the printed files from running', async () => {
   expect(await setup({ gitlab: 'gitlab.com' })).toContain('only from a public repository')
 })
 
-test('before the command, it says what the budget limits, and how an update keeps what a stack allows', async () => {
+test('before the command, it says what the budget limits, and how to lift it', async () => {
   expect(await setup()).toMatch(
     /PullRequestHours=24[\s\S]*'PullRequestRegions=\*'[\s\S]*aws cloudformation deploy/,
   )
 })
-
-test.each([
-  [
-    'an earlier release',
-    EARLIER,
-    ['Regions=eu-west-1,us-east-2', 'm*.large,m6i.2xlarge', 'VolumeSize=200', 'Hours=0'],
-  ],
-  ['today', undefined, []],
-])(
-  'with the stack of %s, it warns about what the update takes from clusters',
-  async (_, template, overrides) => {
-    const PermissionsBoundary = 'arn:aws:iam::123456789012:policy/PullRequestBoundary'
-    const settings = {
-      servers: 1,
-      agents: 0,
-      ttl: 7 * 86_400,
-      'server-instance-type': ['m6i.2xlarge'],
-      'volume-size': 200,
-    }
-    const { world, handlers, context } = await fakeCluster({
-      ...settings,
-      'permissions-boundary': PermissionsBoundary,
-    })
-    const iam = async (operation, input) => handlers.iam[operation](input, { service: 'iam', operation })
-    await deployStack(iam, world, {}, template)
-    await provisionNodes.run(context)
-    const Tags = [{ Key: 'rke2-action:cluster', Value: 'pr-7' }]
-    await createRole(iam, 'rke2-pr-7-us-east-2', [], { Path: '/rke2-action/', PermissionsBoundary, Tags })
-    const write = jest.spyOn(process.stderr, 'write').mockImplementation(() => true)
-    await setup({ 'aws-region': 'eu-west-1' })
-    const warning = write.mock.calls.join('')
-    write.mockRestore()
-    expect(warning.match(/append '.*/g) ?? []).toEqual(
-      overrides.map((one) => expect.stringContaining(`${one}'`)),
-    )
-    expect(warning === '').toBe(!template)
-  },
-)
 
 test('it prints the subjects that the roles trust', async () => {
   expect(await setup({ branch: 'master' })).toMatch(

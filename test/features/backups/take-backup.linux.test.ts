@@ -76,7 +76,7 @@ test.each([
 test.each([
   ['a later and higher number', '{"configuredAt": 6, "keep": 2}', 4, 6],
   ['an earlier number', '{"configuredAt": 4, "keep": 2}', 2, 5],
-  ['no number, as an earlier release writes it', '{}', 2, 5],
+  ['no number', '{}', 2, 5],
   ['damaged text', '{', 4, 5],
 ])('a scheduled backup after one whose record has %s', (_, record, files, configuredAt) => {
   const work = `

@@ -63,13 +63,6 @@ test('an image that machines run from stays, and a snapshot that lost its image 
   expect([world.images.has(used), world.snapshots.size]).toEqual([true, 2])
 })
 
-test('a role with the policy of an older version still sweeps clusters', async () => {
-  const { context, failCall, lines } = await fakeCluster()
-  failCall('DescribeImages', () => new AwsFault('UnauthorizedOperation', 'not authorized'))
-  expect((await sweepOf(context)).failures).toEqual([])
-  expect(lines.join('\n')).toContain('skipped images from bake-image')
-})
-
 test.each(['DescribeInstances', 'DescribeImages'])(
   'no image or snapshot is deleted when %s fails',
   async (call) => {

@@ -109,15 +109,13 @@ test('images may take longer than the timeout, and the wait shows their progress
   expect(await ended).toMatchObject({ images: [{ state: 'available' }] })
 })
 
-test('a role of an earlier release saves without the percentage, and is denied only once', async () => {
+test('a save goes on without the percentage if the snapshots can’t be read', async () => {
   const { ec2, pendingSave, lines, failCall } = await original()
-  let denied = 0
-  failCall('DescribeSnapshots', () => new AwsFault('UnauthorizedOperation', `denial ${++denied}`))
+  failCall('DescribeSnapshots', () => new AwsFault('UnauthorizedOperation', 'denied'))
   const { ended } = await pendingSave(AND_START)
   ec2.shows = ''
   expect(await ended).toMatchObject({ complete: true })
   expect(lines).toContainEqual(expect.stringContaining('0 of 1 ready, 0 min'))
-  expect(denied).toBe(1)
 })
 
 test.each([

@@ -1,7 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from '@jest/globals'
 import { stringify } from 'yaml'
-import { HASHED_SETTINGS } from '../../compat/release-commits.ts'
 import { observe } from '../../simulator/observe.ts'
 import { SIX } from '../../simulator/process/run-job.ts'
 import { withFiles } from '../../simulator/user-files.ts'
@@ -132,9 +131,4 @@ test.each([
   const { run, names } = await start()
   const { outputs } = await run(`uses chain shop --teardown config --config '${config}'`)
   expect([outputs['failure'], names()]).toEqual([expect.stringMatching(cause), []])
-})
-
-test('as in the reusable workflows, the six actions add no machine whose settings an earlier release did not store', async () => {
-  const { refused } = await start({ from: `${HASHED_SETTINGS}-small` })
-  await refused('uses chain shop --agents 2 --teardown config', 'settings-unknown', 'rke2-config')
 })

@@ -1,5 +1,4 @@
 import { expect, test } from '@jest/globals'
-import { HASHED_SETTINGS } from '../../compat/release-commits.ts'
 import { after, ONE, running, start } from '../running.ts'
 
 const FIVE = 'provision-nodes+bootstrap-first-server+join-servers+join-agents+install-cilium'
@@ -78,7 +77,7 @@ test('install-cilium before the joins names them', async () => {
   await refused('uses install-cilium shop', 'nodes-not-joined', 'join-servers, then join-agents')
 })
 
-test('a mode that an earlier release has stored as 644 is no change', async () => {
+test('the mode 0644 is no change from 644', async () => {
   const { ok } = await running(`${ONE} --rke2-config 'write-kubeconfig-mode: "644"'`)
   const { text } = await ok(`uses ${FIVE} shop --all:config 'rke2-config: {write-kubeconfig-mode: 0644}'`)
   expect(text).not.toMatch(/::warning|new setting/)
@@ -91,17 +90,6 @@ test('verify-ha after the root action restarts the recorders after a drill, and 
   )
   expect(calls.lastIndexOf('SendCommand record-workloads')).toBeGreaterThan(calls.indexOf('StartInstances'))
   expect(text).not.toContain('can’t apply')
-})
-
-test('no command joins a provisioned machine with defaults for what an earlier release did not store', async () => {
-  const { ok, refused, machines } = await start({ from: `${HASHED_SETTINGS}-small` })
-  await ok('uses provision-nodes shop --agents 2')
-  for (const line of ['scale shop --dry-run', 'up shop', 'uses join-agents shop'])
-    await refused(line, 'settings-unknown')
-  await ok(
-    "uses join-agents shop --agent-labels team=web --rke2-config '{kubelet-arg: [max-pods=200], debug: true}'",
-  )
-  expect(machines()[1].config['node-label']).toEqual(['team=web'])
 })
 
 test('a shared config does not undo a range that an input of provision-nodes has overridden', async () => {

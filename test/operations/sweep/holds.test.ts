@@ -2,7 +2,7 @@ import { expect, test } from '@jest/globals'
 import { addImage } from '../../phases/add-image.ts'
 import { addVolume } from '../../phases/attachments.ts'
 import { addClaim, addClassicService, siteOfShop } from '../../phases/services.ts'
-import { after, expire, running, usePolicies } from '../running.ts'
+import { after, expire, running } from '../running.ts'
 
 const HOLD = 'rke2-action:hold-until'
 const UNTIL = '2027-03-01T00:00:00Z'
@@ -93,14 +93,14 @@ test('the keys of other tools are no holds', async () => {
   expect((await played.ok('sweep')).text).toContain('shop is deleted')
 })
 
-test('listeners that can’t be listed keep the cluster, unless the role is too old to list them', async () => {
+test('listeners that can’t be listed keep the cluster', async () => {
   const played = await running(WITH_BALANCER)
   expire(played)
   const repair = played.fail('elbv2', 'DescribeListeners', 'ValidationError')
   await played.refused('sweep', 'listing-failed', 'a hold could be on any of its resources')
   repair()
-  usePolicies(played, ['sweep'], ['elasticloadbalancing:DescribeListeners'])
-  expect((await played.ok('sweep')).text).toMatch(/holds on listeners are not read.*shop is deleted/s)
+  await played.ok('sweep')
+  expect(played.names()).toEqual([])
 })
 
 test.each(['images', 'snapshots'])(

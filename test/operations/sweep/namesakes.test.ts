@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from '@jest/globals'
-import { HASHED_SETTINGS } from '../../compat/release-commits.ts'
+import { HASHED_SETTINGS } from '../../migrations/recordings.ts'
 import { addVolume } from '../../phases/attachments.ts'
 import {
   addClassicService,
@@ -349,7 +349,7 @@ test('a volume that is older than the cluster stays, even if the cluster uses it
   expect([...played.world.volumes.keys()]).toEqual([id])
 })
 
-test('the record of an earlier release is proven again', async () => {
+test('a record without proof is proven again', async () => {
   const played = await running()
   const id = addClaim(played, 'a')
   const Name = '/rke2-action/lease.shop/deletion/1799053200000-0'

@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals'
 import { AwsFault } from '../../../local-cloud/src/simulated-aws/wire/service.ts'
 import { healthProtocol } from '../../../src/decisions/balancer/health-protocol.ts'
-import { SHARED_TOKEN } from '../../compat/release-commits.ts'
+import { SHARED_TOKEN } from '../../migrations/recordings.ts'
 import { running, start } from '../../operations/running.ts'
 
 const THREE = '--servers 3 --agents 0'

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals'
-import { SHARED_TOKEN } from '../../compat/release-commits.ts'
+import { SHARED_TOKEN } from '../../migrations/recordings.ts'
 import { ONE, running, start } from '../../operations/running.ts'
 
 test('the same ttl a month later counts from now', async () => {
@@ -47,15 +47,6 @@ test.each([undefined, `${SHARED_TOKEN}-small`])(
     expect([machines().map(({ ca }) => ca), daysLeft()]).toEqual([data, [30, 30]])
   },
 )
-
-test('a machine of an earlier release is not started into its old timer', async () => {
-  const { call, machines, run, wait } = await start({ from: `${SHARED_TOKEN}-small` })
-  await call('ec2', 'StopInstances', { InstanceIds: machines().map(({ instanceId }) => instanceId) })
-  await wait('1d')
-  const { exitCode, text, calls } = await run('up shop --ttl 30d')
-  expect([exitCode, calls.includes('StartInstances'), machines().length]).toEqual([1, false, 2])
-  expect(text).toMatch(/was not started, because its shutdown timer .* would delete the machine and its disk/)
-})
 
 test('a drill does not begin just before the expiry', async () => {
   const { refused, wait } = await running('--servers 3 --agents 0 --ttl 2h')

@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals'
 import { permissions } from '../../../src/decisions/permissions/all-permissions.ts'
 import { rolePolicy } from '../../../src/decisions/permissions/role-policy.ts'
-import { SHARED_TOKEN } from '../../compat/release-commits.ts'
+import { SHARED_TOKEN } from '../../migrations/recordings.ts'
 import { ONE, running, start } from '../../operations/running.ts'
 import { createRole, MAIN } from '../../security/stack.ts'
 import { withStack } from '../../security/with-stack.ts'

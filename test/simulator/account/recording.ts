@@ -15,7 +15,8 @@ const withCollections = (_: string, value: unknown) => {
   return value instanceof Set ? { set: [...value] } : value
 }
 
-const toCollections = (_: string, value) => {
+const toCollections = (key: string, value) => {
+  if (key === 'modified' && typeof value === 'string') return new Date(value)
   if (value?.type === 'Buffer') return Buffer.from(value.data)
   if (value?.map && !Array.isArray(value)) return new Map(value.map)
   return Array.isArray(value?.set) ? new Set(value.set) : value

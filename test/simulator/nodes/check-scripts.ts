@@ -93,10 +93,7 @@ function checkNode({ fleet, machine, settings, now }: OnMachine) {
   }
 }
 
-/** An earlier version of the script collected etcd's errors in a list, and its release accepts nothing else. */
-const noEtcdErrors = (script: string) => (script.includes('errors.append(') ? [] : {})
-
-function checkServer({ fleet, machine, text }: OnMachine) {
+function checkServer({ fleet, machine }: OnMachine) {
   const datastore = datastoreOf(fleet, machine)
   const healthy = isHealthy(fleet, machine)
   const voters = votersOf(fleet, datastore)
@@ -121,7 +118,7 @@ function checkServer({ fleet, machine, text }: OnMachine) {
         quota: 2 ** 31,
       },
       ...(machine.rke2 && machine.disk.member ? { status, members } : { status: null, members: null }),
-      ...{ alarms: [], errors: noEtcdErrors(text) },
+      ...{ alarms: [], errors: {} },
     },
     snapshots: { ...noSnapshots, ...(machine.disk.backup && { backup: backupStatus(machine.disk.backup) }) },
     encryption: encrypted,
@@ -266,10 +263,6 @@ export const checkScripts: Scripts = {
   ),
   'await-parts': withApi(() => ({ missing: [] })),
   'read-workloads': withApi(() => packedFile(JSON.stringify({ now: 0 }))),
-  // Only earlier releases send this script.
-  'find-pods': withApi(() =>
-    packedFile(JSON.stringify({ unready: 0, pods: [], missingNamespaces: [], logs: [], omittedLogs: 0 })),
-  ),
   'pack-node': () => packedFile('["journal.txt",""]\n'),
   'pack-cluster': withApi(() => packedFile('["nodes.txt",""]\n')),
 }

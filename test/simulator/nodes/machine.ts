@@ -145,7 +145,7 @@ export const nodeName = ({ disk }: Machine): string => /^node-name: (.*)$/m.exec
 /** When a machine shuts itself down, in milliseconds since the epoch. */
 export const endOf = ({ disk: { timer } }: Machine): number => (timer.moved ?? timer.atLaunch) * 1000
 
-/** How long the timer that a script writes waits after a reboot. Earlier releases have no such time. */
+/** How long the timer that a script writes waits after a reboot. */
 export const graceOf = (script: string): number => Number(/GRACE_SECONDS=(\d+)/.exec(script)?.[1] ?? 0)
 
 export function startTimer(machine: Machine, now: number): void {

@@ -37,11 +37,10 @@ export const siteScripts: Scripts = {
   'find-rke2': ({ machine: { disk } }) => ({
     rke2: disk.software?.includes('rke2') ? 'other' : disk.installed ? 'ours' : 'none',
   }),
-  'restore-machine'({ machine, text }) {
-    // Earlier releases uninstall any RKE2.
-    const keeps = text.includes('has_other_rke2') && machine.disk.software?.includes('rke2')
+  'restore-machine'({ machine }) {
+    const keeps = machine.disk.software?.includes('rke2')
     stopRke2(machine)
-    const software = machine.disk.software?.filter((one) => keeps || one !== 'rke2')
+    const { software } = machine.disk
     Object.assign(machine, { disk: { ...emptyDisk(), software } })
     return { left: [], notes: keeps ? ['RKE2 and its data stay'] : [] }
   },

@@ -70,8 +70,6 @@ export const startScripts: Scripts = {
   'forget-machine': () => ({ forgotten: true }),
   'write-manifests': () => ({ written: 1 }),
   'write-policies': () => ({ written: 1 }),
-  // Only earlier releases read this, and `causes` below.
-  'failed-manifests': () => ({ message: '' }),
   'start-first-server'(on) {
     const { fleet, machine, settings } = on
     if (isUp(on)) return { started: false }
@@ -147,9 +145,6 @@ export const startScripts: Scripts = {
         : [],
     expiresAt: machine.hostname ? null : Math.min(endOf(machine) / 1000, 253_402_300_799),
     backupKeep: machine.disk.backup?.everySeconds ? machine.disk.backup.keep : null,
-    policies: ['audit-policy', 'pod-security'].filter((name) =>
-      machine.disk.config.includes(`rke2-action-${name}.yaml`),
-    ),
   }),
   'add-server-name'({ machine, settings: { NAME = '' } }) {
     if (machine.disk.config && !machine.disk.config.includes(NAME)) {
@@ -178,7 +173,7 @@ export const startScripts: Scripts = {
     errors: [],
   }),
   'chart-policy': () => ({}),
-  'await-system': () => ({ missing: [], causes: [] }),
+  'await-system': () => ({ missing: [] }),
   'retire-manifests': () => ({ retired: 0 }),
   'cilium-rollout': withApi((datastore, { fleet, settings }) => {
     const [desired, available] = [Object.keys(datastore.nodes).length, readyNodesOf(fleet, datastore).length]

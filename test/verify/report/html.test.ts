@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { expect, test } from '@jest/globals'
 import { reportHtml } from '../../../src/verify/report/html.ts'
 import { type Finding, type Report, reportSchema } from '../../../src/verify/report/report.ts'
@@ -88,19 +88,10 @@ test('connections that fail are marked in the row of the node that tried', () =>
   expect(page).toMatch(
     /<th>agent-3<td class="fail" title="agent-3 → server-1: no answer">✗(<td class="pass">✓){4}<td>\n/,
   )
-  // Earlier releases did not list them.
+  // A check that failed before it tried any has no list.
   const findings = SAMPLE.findings.map(({ unreached: _, ...one }) => one)
   const unlisted = reportHtml(withFinding('connectivity', { status: 'fail' }, { ...SAMPLE, findings }))
   expect(unlisted).not.toContain('Connections')
-})
-
-test.each(readdirSync('test/fixtures/report'))('of an earlier release: %s', (file) => {
-  const report = read(`test/fixtures/report/${file}`)
-  const page = textOf(reportHtml(report))
-  for (const { name, remedy = '' } of report.findings) {
-    expect(page).toContain(name)
-    expect(page).toContain(textOf(remedy.replaceAll('"', '&quot;')))
-  }
 })
 
 test('seven servers and a thousand agents without any connection: below 2 MB, and summarized', () => {

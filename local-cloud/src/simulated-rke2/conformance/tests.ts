@@ -26,17 +26,6 @@ export const tests: readonly ConformanceTest[] = [
     name: '[sig-network] Services should be able to change the type from ExternalName to ClusterIP [Conformance]',
     run: createService,
   },
-  // With the network test, these are the five tests of the earlier, shorter `smoke`. Releases that have it fail unless all five run.
-  {
-    name: '[sig-node] Pods should be submitted and removed [NodeConformance] [Conformance]',
-    run: podsSubmittedAndRemoved,
-  },
-  {
-    name: '[sig-node] ConfigMap should run through a ConfigMap lifecycle [Conformance]',
-    run: configMapLifecycle,
-  },
-  { name: '[sig-node] Secrets should patch a secret [Conformance]', run: patchSecret },
-  { name: '[sig-node] Lease lease API should be available [Conformance]', run: leaseAvailable },
 ]
 
 function assert(holds: boolean, message: string): void {
@@ -122,20 +111,4 @@ async function createService({ api, namespace }: TestContext): Promise<void> {
     },
   )
   assert(Boolean(spec.clusterIP), 'the Service has no cluster IP')
-}
-
-async function leaseAvailable({ api, namespace }: TestContext): Promise<void> {
-  const path = `/apis/coordination.k8s.io/v1/namespaces/${namespace}/leases`
-  const created = await api.request('POST', path, {
-    apiVersion: 'coordination.k8s.io/v1',
-    kind: 'Lease',
-    metadata: { name: 'lease' },
-    spec: { holderIdentity: 'holder', leaseDurationSeconds: 30, leaseTransitions: 0 },
-  })
-  const updated = await api.request<{ spec: { holderIdentity: string } }>('PUT', `${path}/lease`, {
-    ...created,
-    spec: { holderIdentity: 'holder2', leaseDurationSeconds: 60, leaseTransitions: 1 },
-  })
-  assert(updated.spec.holderIdentity === 'holder2', `the holder is ${updated.spec.holderIdentity}`)
-  await api.request('DELETE', `${path}/lease`)
 }

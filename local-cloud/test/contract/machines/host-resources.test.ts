@@ -41,9 +41,3 @@ test('the raised limit stays if a program needs it by now', () => {
 os.fork() or time.sleep(300)`
   expect(onHost(`${CLOUD} python3 -c '${watcher}' >/dev/null; cat ${LIMIT}`)).toBe('1024')
 })
-
-test('the record of an earlier release’s cloud gives back its sysctls, but no cgroup controller', () => {
-  const record = `mkdir -p /run/rke2-local-cloud/holders; echo 10 >/proc/sys/panic; echo cpu >/run/subtree_control
-    printf '%s\\t%s\\n' /proc/sys/panic 0 /run/subtree_control -cpu >/run/rke2-local-cloud/originals`
-  expect(onHost(`${record}\nbash ${SCRIPT} sweep; cat /proc/sys/panic /run/subtree_control`)).toBe('0\ncpu')
-})

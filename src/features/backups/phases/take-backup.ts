@@ -13,7 +13,7 @@ import { tidyWarning } from '../decisions/backup-record.ts'
 import { backUpNow, type TakenBackup } from '../platform/backup-scripts.ts'
 import { configureBackups, reportSchedule, warnAboutLostKey } from './configure-backups.ts'
 
-/** With the number to keep, so that the newest backup has it for a restore. Older backups lack it. */
+/** With the number to keep, so that the newest backup has it for a restore. */
 function scheduleOf({ spec: { backupTo, backupEvery, backupKeep } }: Context): string | undefined {
   const keep = backupKeep === defaults()['backup-keep'] ? '' : `, keeping ${backupKeep}`
   return backupTo && backupEvery ? `${backupTo.replace(/\/$/, '')} every ${backupEvery} s${keep}` : undefined

@@ -31,7 +31,7 @@ const storedList = <Item>(pathOf: (cluster: string) => string, item: z.ZodType<I
   ) =>
     writeParts(aws.ssm, pathOf(cluster), {
       text: gzipSync(JSON.stringify(items)).toString('base64'),
-      // The pause ignores the run's signal, because earlier releases can't read a list that is half written.
+      // The pause ignores the run's signal, so that the new list is stored even if the run is cancelled.
       pause: () => clock.sleep(PAUSE_MS),
       ...options,
     }),

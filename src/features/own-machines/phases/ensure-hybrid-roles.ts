@@ -1,9 +1,9 @@
-import { distinctRoles, findNodeRoles } from '../../../compat/context/node-roles.ts'
 import type { Context } from '../../../context/context.ts'
 import { clusterPlace } from '../../../context/open-context.ts'
 import { nodePolicy } from '../../../decisions/permissions/node-policy.ts'
 import type { Role } from '../../../decisions/state/nodes.ts'
 import type { Tags } from '../../../decisions/state/tags.ts'
+import { distinctRoles, findNodeRoles } from '../../../migrations/shared-role.ts'
 import { tryEnsurePolicies } from '../../../phases/provision/ensure-policies.ts'
 import { ensureHybridRole } from '../../../platform/aws/hybrid-nodes.ts'
 

@@ -11,7 +11,7 @@ import { createActivation, deleteActivation, findActivations } from '../../../pl
 import { deleteParameters, ensureSecret, findParameters } from '../../../platform/aws/parameters.ts'
 import { retry } from '../../../platform/aws/retry.ts'
 import { ec2Machines } from '../../../platform/machines/ec2.ts'
-import { messageOf, UserError } from '../../../runtime/errors.ts'
+import { UserError } from '../../../runtime/errors.ts'
 import { step, thisStep } from '../../../runtime/next-step.ts'
 import { pluralize } from '../../../runtime/pluralize.ts'
 import { joinCommand, joinScript } from '../platform/machine-scripts.ts'
@@ -152,7 +152,7 @@ async function replaceScript(
         expiresAt: until,
         tags: { ...tags, [tagKeys.role]: role, [tagKeys.ttlChecked]: 'true' },
       }),
-  ).catch(explainDeniedTags)
+  )
   log.secret(activation.code)
   await ensureSecret(aws.ssm, {
     name: parameter,
@@ -167,16 +167,3 @@ async function replaceScript(
 /** IAM needs some seconds until other services know a new role (hashicorp/terraform-provider-aws#27952). */
 const isUnknownRole = (error: unknown) =>
   awsCode(error) === 'Validation' && /role/i.test((error as Error).message)
-
-/** Older policies lack this permission, so the usual advice to attach them would not help. */
-function explainDeniedTags(error: unknown): never {
-  if (awsCode(error) !== 'AccessDenied' || !messageOf(error).includes('ssm:AddTagsToResource')) throw error
-  throw new UserError(
-    `this run’s role may not tag the activation that lets machines join: ${messageOf(error)}`,
-    {
-      code: 'invitation-denied',
-      hint: `Earlier releases did not grant this. Deploy the stack of setup again, from a new template, or replace the role’s own-machines.json with the current one from policies/. Then run ${thisStep()} again.`,
-      cause: error,
-    },
-  )
-}

@@ -1,9 +1,8 @@
 import type { Context } from '../../../context/context.ts'
-import { allNodes } from '../../../decisions/state/nodes.ts'
 import { type Tags, tagKeys } from '../../../decisions/state/tags.ts'
 import { answersOf } from '../../../platform/nodes/node-failure.ts'
 import type { CheckedMachine } from '../decisions/machine-faults.ts'
-import { joinMesh, routeMesh } from '../platform/machine-scripts.ts'
+import { joinMesh } from '../platform/machine-scripts.ts'
 
 export interface TailnetMember {
   readonly machine: CheckedMachine
@@ -40,11 +39,4 @@ export async function joinTailnet(
       tags: { [tagKeys.mesh]: 'tailscale', ...(member.dnsName ? { [tagKeys.dnsName]: member.dnsName } : {}) },
     }
   })
-}
-
-/** Brings the routes of nodes in a tailnet up to date: older nodes have no routing rules. */
-export async function routeTailnet({ runner, spec, nodes }: Context): Promise<void> {
-  if (spec.mesh === 'none') return
-  const members = allNodes(await nodes()).filter(({ mesh, state }) => mesh && state === 'running')
-  answersOf(await runner.run(routeMesh(spec.clusterCidr), members))
 }

@@ -1,4 +1,6 @@
 # Distinguishes the RKE2 that our scripts installed from one that the machine's owner installed.
+# shellcheck source=src/migrations/unmarked-rke2.sh
+source lib/unmarked-rke2.sh
 
 # The mark lies among RKE2's data, so it ends with that data, and never vouches for an RKE2 that is installed later.
 # It lists the shared directories that were in use before.
@@ -8,11 +10,7 @@ SHARED_DIRECTORIES=(/etc/cni /opt/cni/bin /etc/rancher/node /var/lib/cni /var/li
 
 is_used() { [ "$(ls -A "$1" 2>/dev/null)" ]; }
 
-# Older installations have no mark. They have a note of the version, and RKE2's archive has a number in front of its name.
-has_own_rke2() {
-  [ -e "$OWN_MARK" ] ||
-    { [ -e "$OWN_DATA/installed" ] && compgen -G "$RKE2_DATA/agent/images/1-*rke2-images-core.linux-*.tar.zst" >/dev/null; }
-}
+has_own_rke2() { [ -e "$OWN_MARK" ] || has_unmarked_rke2; }
 
 has_other_rke2() {
   ! has_own_rke2 && { command -v rke2 >/dev/null || [ -d "$RKE2_DATA/server/db" ] || [ -d "$RKE2_DATA/agent/containerd" ]; }

@@ -1,4 +1,6 @@
 // What a script may name in `source lib/….sh`.
+
+export { default as 'unmarked-rke2' } from '../../../migrations/unmarked-rke2.sh'
 export { default as 'chart-policy' } from './chart-policy.sh'
 export { default as 'check-drop-ins' } from './check-drop-ins.sh'
 export { default as 'check-image' } from './check-image.sh'

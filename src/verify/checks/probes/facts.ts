@@ -1,4 +1,3 @@
-import { withRoundedLabels } from '../../../compat/decisions/rounded-labels.ts'
 import type { Components } from '../../../decisions/failures/components.ts'
 import { expectedNodes } from '../../../decisions/settings/labels-and-taints.ts'
 import {
@@ -9,6 +8,7 @@ import {
   type ServerPart,
   wantedOf,
 } from '../../../decisions/state/nodes.ts'
+import { withRoundedLabels } from '../../../migrations/rounded-labels.ts'
 import type { BalancerState } from '../../../platform/balancer/balancer.ts'
 import type { Script } from '../../../platform/nodes/node-runner.ts'
 import { componentsScript } from '../../../platform/nodes/system-scripts.ts'

@@ -4,7 +4,7 @@ dir=$OWN_DATA/drill
 now=$(date +%s)
 run=$(cat "$dir/run" 2>/dev/null || true)
 until=$(cat "$dir/until" 2>/dev/null || true)
-# JSON from the runner. The record of an older drill lacks it.
+# JSON from the runner.
 holder=$(cat "$dir/holder" 2>/dev/null || true)
 
 # A stopped drill has no writer, and only reserves the cluster for the next drill of its run.

@@ -115,7 +115,7 @@ const before = { 'rke2-action/values': 'sha256-of-other-values' }
 test.each([
   ['agents', agentsAre(daemons, before), operatorIs()],
   ['the operator', agentsAre(), operatorIs(operators, before)],
-  ['agents of a cluster from an older release without a hash', agentsAre(daemons, {}), operatorIs()],
+  ['agents without a hash', agentsAre(daemons, {}), operatorIs()],
 ])('the rollout is not complete while %s have the old values', (_, agents, cilium) => {
   expect(look(agents, cilium)).toMatchObject({
     done: false,

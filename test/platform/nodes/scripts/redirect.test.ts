@@ -41,7 +41,7 @@ test.each([true, false])(
 
 test.each([
   ['knows only former servers', () => agentWith(1, [1, 2, 33]), false],
-  ['would drop its list, as an earlier release has changed its server', () => agentWith(2, [3]), false],
+  ['would drop its list, as its server was changed', () => agentWith(2, [3]), false],
   ['reaches no API after a recovery', () => agentWith(1, [1, 2, 3], 'exit 35'), true],
 ])('an agent that %s is restarted with a living server, once', (_, create, repair) => {
   const agent = create()

@@ -99,12 +99,11 @@ test('the name of a third load balancer does not repeat the key, which is invali
   expect(parse(read(CONFIG))).toEqual({ 'node-name': 's1', 'tls-san+': ['third.example', 'new.example'] })
 })
 
-test('a server reports its timer as the timer reads it, how many backups it keeps, and its policies', () => {
+test('a server reports its timer as the timer reads it, and how many backups it keeps', () => {
   const { run, disk } = machineWith({
-    [CONFIG]: 'pod-security-admission-config-file: /etc/rancher/rke2/rke2-action-pod-security.yaml\n',
     '/var/lib/rke2-action/backups/config.json': '{"keep": 100, "everySeconds": 60}',
   })
-  expect(run(findApplied()).answer).toEqual({ expiresAt: null, backupKeep: 100, policies: ['pod-security'] })
+  expect(run(findApplied()).answer).toEqual({ expiresAt: null, backupKeep: 100 })
   run(moveExpiry(1_800_000_000_000))
   for (const [text, expiresAt] of [
     ['1900000000\n', 1_900_000_000],
@@ -116,6 +115,5 @@ test('a server reports its timer as the timer reads it, how many backups it keep
   expect(machineWith({}).run(findApplied()).answer).toEqual({
     expiresAt: null,
     backupKeep: null,
-    policies: [],
   })
 })

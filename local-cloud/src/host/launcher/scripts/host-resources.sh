@@ -38,9 +38,8 @@ inotify_in_use() {
     awk '$1 > most { most = $1 } END { print most + 0 }'
 }
 
-# restore_sysctl FILE VALUE. Clouds of earlier releases, which share the record, also note other sysctls and cgroup controllers.
+# restore_sysctl FILE VALUE
 restore_sysctl() {
-  [[ $1 = /proc/sys/* ]] || return 0
   # Somebody else has set the limit since, or needs it.
   if [ "$1" = "$inotify" ] && { [ "$(cat "$1")" != "$inotify_least" ] || [ "$(inotify_in_use)" -ge "$2" ]; }; then return; fi
   echo "$2" >"$1"

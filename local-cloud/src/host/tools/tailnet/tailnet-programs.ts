@@ -17,7 +17,6 @@ export const tailscaleLayer = (): string =>
 
 const PROGRAMS = ['tailscale', 'tailscaled', 'headscale']
 
-/** A failed build of an earlier release has left an empty directory. */
 export const isBuilt = (layer: string): boolean =>
   PROGRAMS.every((name) => existsSync(join(layer, 'bin', name)))
 

@@ -131,7 +131,6 @@ def compare() -> None:
         }
         for kind in sorted({*listed, *restored})
     ]
-    # Records of earlier releases lack the key.
     deleting = set(record.get('deleting', []))
     missing = [
         re.sub('^/registry/', '', key) for key in record['gone'] if not is_expected_loss(key, deleting)

@@ -40,7 +40,7 @@ import { hasMachines, keepCluster } from './keep-cluster.ts'
 import { localClusterInputs, localInputs } from './local-inputs.ts'
 import { type LocalRun, runStep, type Stage } from './local-step.ts'
 import { inviteOwnMachines, settingsOnSite } from './local-topology.ts'
-import { largerClusterHint, REAL_CLUSTER, realClusterHint } from './real-cluster-hint.ts'
+import { REAL_CLUSTER, realClusterHint } from './real-cluster-hint.ts'
 
 interface Result {
   readonly exitCode: number
@@ -65,8 +65,6 @@ export async function runLocal(typed: CommandCall): Promise<number> {
       `A cluster of ${pluralize(servers, 'server')} and ${pluralize(agents, 'agent')} on the local cloud`,
     ),
   )
-  const larger = largerClusterHint(typed.values, call.values)
-  if (larger) say(larger)
   if (isForWorkloads(call) && options.topology === 'cloud')
     for (const line of unreachableMirrors(specOf(options))) say(line)
   const before = readHostSettings()

@@ -8,7 +8,6 @@ start_mesh_unit() {
   add=$(printf 'ip rule add %s && ' "${IDENTITY_RULES[@]}" "$LOOP_RULE to $CLUSTER_CIDR")
   delete=$(delete_rules_command)
   # Without the route, packets to a machine that has left the tailnet would go to the internet, and traffic of pods is not encrypted there.
-  # With ExecStop, the teardown of an earlier release removes the rules too.
   cat >"$file" <<EOF
 [Unit]
 Description=Prepares the routes of the tailnet, and waits for it before RKE2 starts

@@ -40,7 +40,7 @@ remove_packages() {
 
 # Removes the Tailscale login if it is ours, and Tailscale if we installed it.
 mesh=$OWN_DATA/mesh
-# The mark has the address of our login, unless that failed or an earlier release wrote it.
+# The mark has the address of our login, or is empty.
 has_other_login() {
   local address
   address=$(timeout 20 tailscale ip -4 2>/dev/null) && [ "$address" ] || return 1

@@ -29,7 +29,7 @@ chmod 644 /etc/systemd/system/rke2-action-resume.service
 printf '%s\n' "$AWS_SSM_INSTANCE_ID $unit" >"$OWN_DATA/paused"
 systemctl daemon-reload
 systemctl enable rke2-action-resume.service
-# The timer goes on until this machine stops. An older machine's timer would not wait after the next boot.
+# The timer goes on until this machine stops. It must wait after the next boot, whichever timer the machine was launched with.
 write_timer
 systemctl disable "$unit" rke2-action-expiry.service
 if [ -e /etc/systemd/system/rke2-action-backup.service ]; then systemctl disable --now rke2-action-backup; fi

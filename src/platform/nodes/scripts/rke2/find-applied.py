@@ -30,12 +30,10 @@ timer = read(node.OWN_DATA / 'expire.sh')
 moved = re.match(r'([0-9]{1,12})$', read(node.OWN_DATA / 'expires-at'))
 until = timer and (moved or re.search(r'then until=([0-9]{1,12});', timer))
 backups = json.loads(read(node.OWN_DATA / 'backups/config.json') or '{}')
-config = read(Path('/etc/rancher/rke2/config.yaml'))
 node.answer(
     {
         'expiresAt': int(until.group(1)) if until else None,
         'backupKeep': backups['keep'] if backups.get('everySeconds') else None,
         **({'versions': find_versions()} if node.setting('VERSIONS') else {}),
-        'policies': re.findall(r'/etc/rancher/rke2/rke2-action-(audit-policy|pod-security)\.yaml', config),
     }
 )

@@ -1,3 +1,0 @@
-# Reads the mirror of RKE2 from cloud-init's copy of the user data: releases up to 20440be9 stored it nowhere else.
-url=$(sed -n "s/^export ARTIFACTS_URL='\([^\"\\]*\)'$/\1/p" /var/lib/cloud/instance/user-data.txt)
-answer "{\"artifactsUrl\":\"$url\"}"

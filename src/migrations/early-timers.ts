@@ -1,0 +1,28 @@
+import type { Context } from '../context/context.ts'
+import { giveUpAdvice } from '../decisions/failures/last-resort.ts'
+import type { ClusterNode } from '../decisions/state/nodes.ts'
+import { timeTag } from '../decisions/state/tags.ts'
+import { readLayout } from '../features/saves/platform/saves.ts'
+import { UserError } from '../runtime/errors.ts'
+import { thisStep } from '../runtime/next-step.ts'
+
+// A boot, and the command that moves the timer.
+const BOOT_MS = 300_000
+
+/** @throws UserError for a stopped machine of release 2e1b13ca or earlier that its timer would terminate as soon as it is started */
+export async function assertTimersWait(
+  { aws, clock }: Context,
+  nodes: readonly ClusterNode[],
+): Promise<void> {
+  for (const { name, instanceId, state, expiresAt, timerWaits, saving } of nodes) {
+    if (timerWaits || !state.startsWith('stop') || !(expiresAt < clock.now() + BOOT_MS)) continue
+    if (saving && (await readLayout(aws, saving))?.timerWaits) continue
+    throw new UserError(
+      `${name} was not started, because its shutdown timer is set to ${timeTag(expiresAt)}. Starting it would delete the machine and its disk`,
+      {
+        code: 'timer-expired',
+        hint: `The machine was launched by an earlier release, whose timers can’t be changed while a machine is off. Keep its disk as an image: aws ec2 create-image --instance-id ${instanceId} --name ${name}. ${giveUpAdvice([{ instanceId, name }])} Then run ${thisStep()} again.`,
+      },
+    )
+  }
+}
