@@ -1,4 +1,5 @@
 import { expect, test } from '@jest/globals'
+import { parseSettings } from '../../src/decisions/settings/kept-settings.ts'
 import { start } from '../operations/running.ts'
 import { MAIN, PULL_REQUEST } from '../security/stack.ts'
 import { withStack } from '../security/with-stack.ts'
@@ -8,7 +9,7 @@ import { recordedStack } from './recordings.ts'
 
 const open = (name: string) => start({ from: `492a2bda-${name}` })
 const storedSettings = ({ account }, cluster = 'shop') =>
-  JSON.parse(account.readParameter(`/rke2-action/settings.${cluster}/1`))
+  parseSettings(account.readParameter(`/rke2-action/settings.${cluster}/1`))
 const identities = ({ machines }) =>
   machines().map(({ instanceId, ca, config }) => ({ instanceId, ca, config }))
 
@@ -20,8 +21,8 @@ test.each(['ec2', 'own', 'protected'])(
   async (name) => {
     const played = await open(name)
     const machines = identities(played)
-    // A default lifetime has a migration of its own.
-    const { ttl: _, ...settings } = storedSettings(played)
+    const settings = storedSettings(played)
+    expect(Object.keys(settings).length).toBeGreaterThan(50)
     const { text } = await played.ok('up shop')
     expect(text).not.toMatch(/warning/i)
     expect(identities(played)).toEqual(machines)
