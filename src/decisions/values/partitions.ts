@@ -1,18 +1,13 @@
-const DEFAULT = 'amazonaws.com'
-
-// The domain of AWS's services, by how the names of a partition's regions begin (partitions.json in the SDK).
-const DOMAINS = {
-  'cn-': 'amazonaws.com.cn',
-  'eusc-': 'amazonaws.eu',
-  'us-iso-': 'c2s.ic.gov',
-  'us-isob-': 'sc2s.sgov.gov',
-  'us-isof-': 'csp.hci.ic.gov',
-  'eu-isoe-': 'cloud.adc-e.uk',
-}
-
-/** The domain of AWS's services in a region: `eu-west-1` → `amazonaws.com`. */
-export const awsDomain = (region: string): string =>
-  Object.entries(DOMAINS).find(([prefix]) => region.startsWith(prefix))?.[1] ?? DEFAULT
+// The domains of AWS's services in its partitions (partitions.json in the SDK).
+const DOMAINS = [
+  'amazonaws.com',
+  'amazonaws.com.cn',
+  'amazonaws.eu',
+  'c2s.ic.gov',
+  'sc2s.sgov.gov',
+  'csp.hci.ic.gov',
+  'cloud.adc-e.uk',
+]
 
 // IAM has one region in each partition (IAM user guide, "aws:RequestedRegion").
 const GLOBAL_REGIONS = {
@@ -31,4 +26,4 @@ export const iamRegion = (region: string): string =>
 
 /** Whether a host name is one of AWS's services. */
 export const isAwsHost = (hostname: string): boolean =>
-  [DEFAULT, ...Object.values(DOMAINS)].some((domain) => hostname.endsWith(`.${domain}`))
+  DOMAINS.some((domain) => hostname.endsWith(`.${domain}`))
