@@ -5,7 +5,10 @@ import { type Tags, tagKeys } from '../decisions/state/tags.ts'
 // Up to 20440be9, a cluster had no stored settings. At most, the tags of its join token had a short hash of each. The hashes stay in the tags, so
 // a value that was unknown is recognized when the user gives it.
 
-const hasHashes = (tags: Tags): boolean => `${tagKeys.settings}-1` in tags
+/** With the suffixes -1, -2 … */
+const HASHES = 'rke2-action:settings'
+
+const hasHashes = (tags: Tags): boolean => `${HASHES}-1` in tags
 
 /** Whether the cluster whose join token has these tags never had stored settings. Then they are not lost. */
 export const predatesStoredSettings = (token: Tags | undefined): boolean =>
@@ -55,7 +58,7 @@ export function settingsInTags(tags: Tags, candidates: readonly KnownSettings[])
   if (!hasHashes(tags)) return undefined
   const hashes = Object.fromEntries(
     Object.entries(tags)
-      .filter(([key]) => key.startsWith(tagKeys.settings))
+      .filter(([key]) => key.startsWith(HASHES))
       // An earlier run may have needed more tags. Its leftovers have the highest numbers, and must not win.
       .toSorted(([a], [b]) => b.localeCompare(a))
       .flatMap(([, text]) => text.split(' ').map((pair) => pair.split('='))),

@@ -56,7 +56,7 @@ export async function recordRelease(release: string, source: string): Promise<vo
     'up shop --servers 3 --agents 1 --ttl 4h --drills lose-one-server --report-path DIRECTORY/ha-report.json',
   ])
   const report = readFileSync(join(directory, 'ha-report.json'), 'utf8')
-  writeFileSync(`${FIXTURES}/${release}-report.json`, report.replaceAll(`${directory}/`, ''))
+  writeFileSync(`${FIXTURES}/${release}-report.json.gz`, gzipSync(report.replaceAll(`${directory}/`, '')))
   execFileSync(process.execPath, [join(source, 'dist/cli/index.js'), 'setup', 'acme/shop'], {
     cwd: directory,
     env: {},

@@ -1,25 +1,32 @@
-import { readdirSync, readFileSync } from 'node:fs'
-import { expect, test } from '@jest/globals'
+import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { basename, join } from 'node:path'
+import { gunzipSync } from 'node:zlib'
+import { afterAll, expect, test } from '@jest/globals'
 import { withCurrentFields } from '../../src/migrations/report-fields.ts'
 import { reportHtml } from '../../src/verify/report/html.ts'
 import { reportFile } from '../../src/verify/report/report-file.ts'
 
-const FILES = ['test/fixtures/report', 'test/fixtures/releases'].flatMap((folder) =>
-  readdirSync(folder).flatMap((name) => (name.endsWith('.json') ? `${folder}/${name}` : [])),
-)
-const read = (file: string) => reportFile.parse(`test/fixtures/${file}.json`).report
+const directory = mkdtempSync(join(tmpdir(), 'reports-'))
+afterAll(() => rmSync(directory, { recursive: true }))
+cpSync('test/fixtures/report', directory, { recursive: true })
+for (const name of readdirSync('test/fixtures/releases').filter((file) => file.endsWith('-report.json.gz')))
+  writeFileSync(
+    join(directory, basename(name, '.gz')),
+    gunzipSync(readFileSync(`test/fixtures/releases/${name}`)),
+  )
 
-test.each(FILES)('%s opens whole, and becomes a page', (file) => {
-  const { report } = reportFile.parse(file)
-  expect(report).toMatchObject(JSON.parse(readFileSync(file, 'utf8')))
+const read = (name: string) => reportFile.parse(join(directory, name)).report
+
+test.each(readdirSync(directory))('%s opens whole, and becomes a page', (file) => {
+  const report = read(file)
+  expect(report).toMatchObject(JSON.parse(readFileSync(join(directory, file), 'utf8')))
   const page = reportHtml(report)
   for (const { name } of report.findings) expect(page).toContain(name)
 })
 
 test('a check that only says "not chosen" in words gets the field', () => {
-  const marked = read('report/version-1-fail').findings.filter(
-    ({ skipReason }) => skipReason === 'not-chosen',
-  )
+  const marked = read('version-1-fail.json').findings.filter(({ skipReason }) => skipReason === 'not-chosen')
   expect(marked.map(({ detail }) => detail)).toEqual(['not chosen'])
 })
 
@@ -36,10 +43,10 @@ test('so do the checks of an isolated cluster, and the requests of a probe', () 
 })
 
 test('outages are found in the intervals of a drill', () => {
-  const [writes] = read('releases/20440be9-report').findings.flatMap(({ requests }) => requests ?? [])
+  const [writes] = read('20440be9-report.json').findings.flatMap(({ requests }) => requests ?? [])
   expect(writes.gaps).toEqual([{ after: 2, seconds: 2 }])
 })
 
 test('a passed connectivity check without a list has no failed connections', () => {
-  expect(reportHtml(read('report/version-1-pass'))).toContain('Connections')
+  expect(reportHtml(read('version-1-pass.json'))).toContain('Connections')
 })

@@ -1,7 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from '@jest/globals'
-import { SHARED_TOKEN } from '../migrations/recordings.ts'
 import { commandsIn } from '../security/usage.ts'
 import { isChange } from '../simulator/play.ts'
 import { SIX } from '../simulator/process/run-job.ts'
@@ -183,11 +182,4 @@ test('the command that creates a default VPC has the region', async () => {
   const { run, world, account } = await start()
   account.handlers.ec2.DescribeVpcs = () => ({ Vpcs: [] })
   expect(await run(UP)).toFailWith('default-vpc-missing', `create-default-vpc --region ${world.region}`)
-})
-
-test('a cluster of an earlier release needs no new tag for it', async () => {
-  const played = await start({ from: `${SHARED_TOKEN}-small` })
-  await played.refused('down shop --as-of 2026-12-24', 'cluster-replaced')
-  await played.ok(`down shop ${asOf(played)}`)
-  expect(played.machines()).toEqual([])
 })

@@ -125,8 +125,8 @@ export async function play({
   if (from) await loadRecording(account, time, from)
 
   /** Runs `up a --servers 1`, or a job with an action: `uses scale a --agents 2`. */
-  async function run(line: string, interrupt?: Interrupt, release = program): Promise<Result> {
-    const { root, start, shared } = release ?? (await loadProgram())
+  async function run(line: string, interrupt?: Interrupt): Promise<Result> {
+    const { root, start, shared } = program ?? (await loadProgram())
     const typed = withFiles(line, directory)
     const parsed = parseLine(addsTtl ? withTtl(typed, account) : typed)
     // Only the handlers of signals need modules of their own, which take half as long again.

@@ -95,7 +95,7 @@ function mergeMarks(a: ExpiryMark, b: ExpiryMark): ExpiryMark {
   return { state: 'unmarked' }
 }
 
-/** The expiry of a protected cluster. Timers, and sweeps that don't know `protect`, respect it too, and it needs no other permission. */
+/** The expiry of a protected cluster. Timers respect it too, and it needs no other permission. */
 export const NEVER = Date.parse('9999-12-31T23:59:59Z')
 
 /** The expiry of a cluster that has no `ttl` and needs none. Unlike a protected cluster, it can be deleted and scaled down. */

@@ -59,8 +59,6 @@ export const tagKeys = {
   cancelledAt: 'rke2-action:cancelled-at',
   /** When a sweep first saw the cluster without an expiry. */
   markedAt: 'rke2-action:marked-at',
-  /** On the parameter of the join token, with suffixes -1, -2 …: hashes of the settings, in clusters from before those were stored. */
-  settings: 'rke2-action:settings',
 } as const
 
 /** The tags that decide when a cluster or a save is deleted. */

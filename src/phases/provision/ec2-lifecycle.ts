@@ -16,9 +16,9 @@ import {
   isLockedByUs,
   type Role,
 } from '../../decisions/state/nodes.ts'
-import { clusterTags, type Tags, tagKeys } from '../../decisions/state/tags.ts'
+import { clusterTags, type Tags } from '../../decisions/state/tags.ts'
 import { distinctRoles, findNodeRoles } from '../../migrations/shared-role.ts'
-import { tryTagging, tryUnlocking } from '../../platform/aws/dry-run.ts'
+import { tryUnlocking } from '../../platform/aws/dry-run.ts'
 import type { Image } from '../../platform/aws/find-image.ts'
 import { ensureInstanceProfile } from '../../platform/aws/instance-profile.ts'
 import { findProtections } from '../../platform/aws/instance-protection.ts'
@@ -139,12 +139,7 @@ async function terminate(context: Context, node: ClusterNode, permit: Permit): P
 }
 
 async function removalObstacles({ aws }: Context, instances: readonly ClusterNode[]): Promise<string[]> {
-  const tags = { [tagKeys.leaving]: 'true', [tagKeys.servers]: '1', [tagKeys.agents]: '1' }
   const obstacles: string[] = []
-  if (instances[0] && (await tryTagging(aws.ec2, instances[0].instanceId, tags)).allowed === false)
-    obstacles.push(
-      'the role may not tag machines for removal. Update its policy to this release’s policies/deploy.json',
-    )
   for (const node of instances) {
     const { name, instanceId } = node
     const unlocks = isLockedByUs(node) && (await tryUnlocking(aws.ec2, instanceId)).allowed === true

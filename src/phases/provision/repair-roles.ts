@@ -126,14 +126,5 @@ async function associate(
   }
   const isUnknown = (error: unknown) => launchFailure(awsCode(error), messageOf(error)) === 'not yet known'
   for (const instance of withOtherProfile(instances, id))
-    await retry(wait, isUnknown, () => replaceProfile(aws.ec2, instance.id, name)).catch((cause: unknown) => {
-      if (awsCode(cause) !== 'UnauthorizedOperation') throw cause
-      throw new UserError(
-        `${instance.id} has a deleted instance profile, and this role may not give it the new ${name}`,
-        {
-          code: 'role-missing',
-          hint: `Update the role to this release’s policies/deploy.json or stack of setup, and run ${thisStep()} again.`,
-        },
-      )
-    })
+    await retry(wait, isUnknown, () => replaceProfile(aws.ec2, instance.id, name))
 }

@@ -1,6 +1,5 @@
 import {
   CreateSecurityGroupCommand,
-  CreateTagsCommand,
   CreateVpcCommand,
   type EC2Client,
   ModifyInstanceAttributeCommand,
@@ -12,7 +11,7 @@ import type { Tags } from '../../decisions/state/tags.ts'
 import { messageOf } from '../../runtime/errors.ts'
 import { awsCode } from './errors.ts'
 import { type Launch, launchRequest } from './launch-instances.ts'
-import { tagList, tagSpecifications } from './tag-list.ts'
+import { tagSpecifications } from './tag-list.ts'
 
 /** The result of an EC2 call with DryRun. */
 export interface DryRun {
@@ -86,9 +85,6 @@ export const tryCreateVpc = (
       }),
     ),
   )
-
-export const tryTagging = (ec2: EC2Client, id: string, tags: Tags): Promise<DryRun> =>
-  runDry(ec2.send(new CreateTagsCommand({ Resources: [id], Tags: tagList(tags), DryRun: true })))
 
 export const tryUnlocking = (ec2: EC2Client, InstanceId: string): Promise<DryRun> =>
   runDry(

@@ -5,7 +5,7 @@ import { readSecret, writeSecret } from './parameters.ts'
 // A document is the parameters 1, 2 … below a path. Parameter Store has no transactions, and a deployment may not delete a parameter.
 
 /** The size limit of a free parameter in Parameter Store, in characters. */
-export const PART_SIZE = 4096
+const PART_SIZE = 4096
 
 /** While several parts are overwritten, the first one has this value, and the folder `draft` has a whole copy of the new text. */
 const SEE_DRAFT = '@draft'

@@ -9,7 +9,7 @@ export const parseStatements = (text: string) => policy.parse(JSON.parse(text)).
 
 /**
  * The statements in the policy of a cluster's role: none if the role or its policy does not exist.
- * @returns undefined if the caller may not read them, as with an older deploy.json
+ * @returns undefined if the caller may not read them
  */
 export function fetchStatements(iam: IAMClient, RoleName: string) {
   const call = ignoreErrors(

@@ -18,7 +18,7 @@ test('three servers get another etcd and stamped charts, and keep what was chang
     async (cluster) => {
       expect(await policyOf(cluster)).toBe('abort')
       await cluster.kubectl(`patch configmap shop --type=merge -p '{"data":{"a":"changed"}}'`)
-      // As in a cluster that an earlier release of this action has created.
+      // The manifests are still where RKE2 applies them again.
       await cluster.shell(
         'bench-server-1',
         `cp -p ${RKE2}/server/applied-manifests/* ${RKE2}/server/manifests`,

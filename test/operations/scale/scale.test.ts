@@ -1,4 +1,3 @@
-import { readFileSync } from 'node:fs'
 import { ModifyInstanceAttributeCommand } from '@aws-sdk/client-ec2'
 import { expect, test } from '@jest/globals'
 import { AwsFault } from '../../../local-cloud/src/simulated-aws/wire/service.ts'
@@ -10,7 +9,6 @@ import { joinServers } from '../../../src/phases/join-servers.ts'
 import { provisionNodes } from '../../../src/phases/provision-nodes.ts'
 import { planScale } from '../../../src/phases/remove-nodes.ts'
 import { describeError } from '../../../src/runtime/errors.ts'
-import { assumePolicies, asUser } from '../../phases/role-session.ts'
 import { fakeCluster } from '../../simulator/fake-cluster.ts'
 import { stopRke2 } from '../../simulator/nodes/machine.ts'
 import { failing } from '../../simulator/nodes/script.ts'
@@ -152,17 +150,6 @@ test.each(PROTECTIONS)(
     expect(await names()).toEqual(['server-1', 'agent-1'])
   },
 )
-
-test('a role with an earlier deploy.json is refused before a node is drained', async () => {
-  const { scale, changes, nextRun, world } = await setUp({ servers: 1, agents: 2 })
-  const earlier = readFileSync('policies/deploy.json', 'utf8').replace(/,\s*"rke2-action:leaving"/, '')
-  await assumePolicies(world, [earlier])
-  const failure = await scale({ agents: 1 }).catch((error) => error)
-  asUser(world)
-  expect(changes()).toEqual([])
-  expect(failure).toFailWith('removal-blocked', 'policies/deploy.json')
-  expect((await nextRun()).spec.agents).toBe(2)
-})
 
 test('after its removals, scale uncordons what a killed run has drained', async () => {
   const { scale, amend, ran, lines } = await setUp({ servers: 1, agents: 2 })

@@ -1,5 +1,4 @@
 import { expect, test } from '@jest/globals'
-import { AwsFault } from '../../../local-cloud/src/simulated-aws/wire/service.ts'
 import { healthProtocol } from '../../../src/decisions/balancer/health-protocol.ts'
 import { SHARED_TOKEN } from '../../migrations/recordings.ts'
 import { running, start } from '../../operations/running.ts'
@@ -20,16 +19,9 @@ test('the API servers are checked with HTTPS, until a setting leaves them only T
 })
 
 test.each(['up shop', 'upgrade shop'])(
-  '%s gives HTTPS checks to a cluster of an earlier release, if the role may',
+  '%s gives HTTPS checks to a cluster that has TCP checks',
   async (line) => {
-    const { ok, world, account } = await start({ from: `${SHARED_TOKEN}-groups` })
-    const { ModifyTargetGroup } = account.handlers.elbv2
-    account.handlers.elbv2.ModifyTargetGroup = () => {
-      throw new AwsFault('AccessDenied', 'not authorized to perform: elasticloadbalancing:ModifyTargetGroup')
-    }
-    expect((await ok(line)).text).toMatch(/keeps its TCP health checks/)
-    expect(checksOf(world)).toEqual([undefined, undefined])
-    account.handlers.elbv2.ModifyTargetGroup = ModifyTargetGroup
+    const { ok, world } = await start({ from: `${SHARED_TOKEN}-groups` })
     await ok(line)
     expect(checksOf(world)).toEqual([HTTPS, HTTPS])
   },

@@ -59,18 +59,17 @@ function withCache(stringify) {
 }
 
 /** Packages are loaded once for all processes, as they are most of a start. */
-async function load(root: string, entry: string): Promise<Program> {
+async function load(root: string): Promise<Program> {
   const used = new Set([SDK_CLIENT])
   const leaveOutPackages: Plugin = {
     name: 'leave-out-packages',
     setup: ({ onResolve }) =>
-      onResolve({ filter: /^[^./]/ }, ({ path, kind }) => {
-        // A release requires only optional packages.
-        if (!isBuiltin(path) && kind !== 'require-call') used.add(path)
+      onResolve({ filter: /^[^./]/ }, ({ path }) => {
+        if (!isBuiltin(path)) used.add(path)
         return { path, external: true }
       }),
   }
-  const own = await compile(`export * from './${entry}'`, root, [leaveOutPackages])
+  const own = await compile("export * from './src/index.ts'", root, [leaveOutPackages])
   const lines = [...used].map((name) => `'${name}': require('${name}')`)
   const packages = (await compile(`module.exports = {${lines}}`, root))(requireBuiltIn)
   addShortCut(packages[SDK_CLIENT].Client.prototype)
@@ -90,10 +89,9 @@ async function load(root: string, entry: string): Promise<Program> {
 
 const loaded = new Map<string, Promise<Program>>()
 
-/** @param entry `dist/index.js` for a release */
-export function loadProgram(root = process.cwd(), entry = 'src/index.ts'): Promise<Program> {
-  const key = join(root, entry)
-  const program = loaded.get(key) ?? load(root, entry)
-  loaded.set(key, program)
+/** @param root a checkout */
+export function loadProgram(root = process.cwd()): Promise<Program> {
+  const program = loaded.get(root) ?? load(root)
+  loaded.set(root, program)
   return program
 }
