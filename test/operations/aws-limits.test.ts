@@ -129,7 +129,7 @@ test('target groups get a new expiry, although AddTags takes one resource', asyn
   const { call, ok, world } = await running('--servers 3 --agents 0 --protect --ttl 1d')
   const ResourceArns = [...world.targetGroups.keys()]
   await expect(call('elbv2', 'AddTags', { ResourceArns, Tags: [] })).rejects.toThrow('Only one resource')
-  await ok('up shop --protect=false')
+  await ok('up shop --protect=false --ttl 1d')
   const years = ResourceArns.map((arn) => world.tags.get(arn)['rke2-action:expires-at'].slice(0, 2))
   expect(years).toEqual(['20', '20'])
 })

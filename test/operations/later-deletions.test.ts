@@ -138,14 +138,14 @@ test('list and the next command warn of a server that was off when backup-keep w
   expect(keptBy(played)).toEqual([100, 100, 100])
 })
 
-test.each([
-  ['shop', 365],
-  ['test', 0],
-])('a restore named %s of a cluster with a ttl of a year lasts %i days', async (name, days) => {
-  const played = await running(`${ONE} --ttl 365d --backup-to s3://acme --backup-every 6h`)
+test('a restore inherits a ttl of a year only under the original’s name', async () => {
+  const played = await start({ addsTtl: false })
+  await played.ok(`up shop ${ONE} --checks api --ttl 365d --backup-to s3://acme --backup-every 6h`)
   await played.ok('down shop')
-  await played.ok(`up ${name} --isolate=false --checks api --restore-from s3://acme/shop`)
-  expect(played.daysLeft()).toEqual([days, days])
+  const restore = '--isolate=false --checks api --restore-from s3://acme/shop'
+  await played.refused(`up test ${restore}`, 'ttl-required')
+  await played.ok(`up shop ${restore}`)
+  expect(played.daysLeft()).toEqual([365, 365])
 })
 
 test.each([
@@ -214,6 +214,6 @@ test('a shorter ttl does not shut machines down before their hold ends', async (
   const ends: number[] = []
   // A later step of the run may correct the timers, but the run may be killed before it.
   played.before('ssm', 'ListCommandInvocations', () => ends.push(...played.daysLeft()))
-  await played.ok('up shop --ttl 1d --checks api')
+  await played.ok('up shop --ttl 1d --confirm shop --checks api')
   expect([Math.min(...ends), played.daysLeft()]).toEqual([7, [7, 7]])
 })

@@ -1,10 +1,9 @@
 import { existsSync, readFileSync } from 'node:fs'
 import type { Account } from './account/open-account.ts'
-import { type CommandLine, parseLine } from './command-line.ts'
+import { parseLine } from './command-line.ts'
+import { actionsIn, inputsFor } from './process/run-job.ts'
 
 const CREATES = ['up', 'plan', 'cluster', 'provision-nodes']
-const NEEDS_NO_TTL =
-  /\bttl\b|protect\b(?!=false|-)|teardown\W+always|machines\W+own|topology\W+(datacenter|edge)|cloud\W+local/
 
 /** Whether the cluster has run, has machines, or has invited some. */
 const exists = ({ world }: Account, cluster: string) =>
@@ -16,17 +15,28 @@ const exists = ({ world }: Account, cluster: string) =>
           /running|pending|stop/.test(world.instances.get(id)?.state ?? ''))),
   )
 
-function isIsolatedRestore({ options }: CommandLine): boolean {
-  return 'restore-from' in options && options['isolate'] !== 'false'
+function needsTtl({ config = '', ...options }: Record<string, string>): boolean {
+  const text = existsSync(config) ? readFileSync(config, 'utf8') : config
+  const setting = (name: string) =>
+    options[name] ?? new RegExp(`(?<![\\w-])${name}"?: *"?([\\w-]+)`).exec(text)?.[1]
+  const teardown = options['teardown'] === 'config' ? /teardown\W+(\w+)/.exec(text)?.[1] : setting('teardown')
+  return !(
+    setting('ttl') ||
+    setting('protect') === 'true' ||
+    teardown === 'always' ||
+    setting('machines') === 'own' ||
+    ['datacenter', 'edge'].includes(setting('topology')) ||
+    setting('cloud') === 'local' ||
+    (setting('restore-from') && setting('isolate') !== 'false')
+  )
 }
 
 /** Adds `--ttl 4h` to a line that creates a cluster on EC2 and would be refused without it, so that tests of other subjects needn't. */
 export function withTtl(line: string, account: Account): string {
   const parsed = parseLine(line)
-  const { command, cluster, options } = parsed
-  if (!CREATES.includes(command) || !cluster || cluster.startsWith('pr-')) return line
-  const { config = '' } = options
-  const settings = `${line}\n${existsSync(config) ? readFileSync(config, 'utf8') : ''}`
-  if (NEEDS_NO_TTL.test(settings) || isIsolatedRestore(parsed) || exists(account, cluster)) return line
-  return line.replace(`${command} ${cluster}`, '$& --ttl 4h')
+  const { command, cluster, isAction } = parsed
+  const creator = actionsIn(command).find((action) => CREATES.includes(action))
+  if (!creator || !cluster || cluster.startsWith('pr-') || exists(account, cluster)) return line
+  if (!needsTtl(inputsFor(creator, parsed))) return line
+  return line.replace(`${command} ${cluster}`, `$& --${isAction ? `${creator}:` : ''}ttl 4h`)
 }

@@ -50,7 +50,6 @@ export const upPlanner: Planner<unknown, UpPlan> = {
       throw protectedCluster(spec.clusterName)
     if (changes?.progress === 'new' && !changes.stored && !nodes.servers.length)
       await checkName(context, chosen)
-    assertLifetimeChosen(context)
     if (spec.backupTo) await assertBucketExists(context)
     const wasRestored = !restore && 'restore-from' in chosen
     if (wasRestored)
@@ -59,6 +58,7 @@ export const upPlanner: Planner<unknown, UpPlan> = {
       )
     const isNew = changes?.progress !== 'started'
     const images = await planImages(context)
+    assertLifetimeChosen(context)
     return { steps: [], restore, copy, isNew, images, mayDelete: !wasRestored }
   },
 }

@@ -31,7 +31,6 @@ test('only cluster-name is required', () => {
       agents: 3,
       clusterCidr: '10.42.0.0/16',
       serverTaints: ['CriticalAddonsOnly=true:NoExecute'],
-      ttl: 4 * 3600,
       timeout: 1200,
       hubble: true,
       ciliumValues: {},

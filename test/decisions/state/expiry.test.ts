@@ -1,11 +1,5 @@
 import { expect, test } from '@jest/globals'
-import {
-  clustersIn,
-  decideSweep,
-  GRACE_MS,
-  NEVER,
-  requestedExpiry,
-} from '../../../src/decisions/state/expiry.ts'
+import { clustersIn, decideSweep, GRACE_MS } from '../../../src/decisions/state/expiry.ts'
 
 const of = (cluster: string, tags: Record<string, string>, takesTags = true) => ({
   tags: {
@@ -59,8 +53,3 @@ test('a resource that can’t be tagged later neither counts as marked nor as un
   expect(marked && decideSweep(marked, now).decision).toBe('remove')
   expect(alone && decideSweep(alone, now).decision).toBe('mark')
 })
-
-test.each([
-  ['a ttl does not end the protection', NEVER, { ttl: 60 }],
-  ['protect: false does not shorten the life of an unprotected cluster', now + 9e6, { protect: false }],
-])('%s', (_, current, given) => expect(requestedExpiry({ current, now, ttl: 60 }, given)).toBeUndefined())

@@ -36,12 +36,7 @@ describe.each(commands.map((command) => [command.name, command]))('the help of %
 
 test('the common options have the names of their values, and a topic shows one option or says what exists', () => {
   const help = (topic?: string) => commandHelp(commands[0], 100, undefined, topic)
-  for (const heading of [
-    '--servers N',
-    '--ttl TIME (default 4h)',
-    '--config FILE|YAML',
-    '--aws-region REGION',
-  ])
+  for (const heading of ['--servers N', '--ttl TIME', '--config FILE|YAML', '--aws-region REGION'])
     expect(help()).toContain(`\n  ${heading}\n`)
   expect(help()).not.toContain('tailscale')
   expect(help('vpc-id')).toMatch(/^ {2}--vpc-id ID\n {6}VPC to use/)

@@ -8,7 +8,7 @@ test.each([
   ['teardown: on-failure', [`up site --machines own ${SIZE} --teardown on-failure`]],
 ])('%s only deregisters a machine that has the owner’s RKE2', async (_, lines) => {
   const { run, wait, disks, world, refused, ok } = await invited(
-    `--machines own ${SIZE}`,
+    `--machines own ${SIZE} --ttl 4h`,
     ['server-1'],
     ['rke2'],
   )
@@ -33,7 +33,7 @@ test('the post step leaves an RKE2 that the owner has installed in the place of 
 })
 
 test('dry runs name each machine that would lose RKE2', async () => {
-  const options = '--machines own --servers 1 --agents 2'
+  const options = '--machines own --servers 1 --agents 2 --ttl 4h'
   const { ok, wait, lose, disks } = await invited(options, ['server-1', 'agent-1', 'agent-2'])
   await ok(`up site ${options}`)
   expect((await ok('scale site --agents 1 --dry-run')).text).toMatch(
@@ -55,7 +55,7 @@ test('the last lines, the outputs and the sweep have the expiry that was given l
   expect((await ok(`up site --machines own ${SIZE} --protect --json`)).outputs['expires-at']).toMatch(/^9999/)
   await ok('up site --protect=false --ttl 5d')
   expect(daysLeft()).toEqual([5])
-  const { outputs } = await ok('up site --ttl 30m --json')
+  const { outputs } = await ok('up site --ttl 30m --confirm site --json')
   expect(outputs['expires-at']).toMatch(/^2027-01-04/)
   expect((await ok('sweep --dry-run')).text).toContain(`site stays: expires-at ${outputs['expires-at']}`)
   await wait('31m')

@@ -10,7 +10,7 @@ test('a late ttl is not stored, and the step names provision-nodes', async () =>
   const { text } = await ok("uses bootstrap-first-server shop --config '{ttl: 30d, protect: true}'")
   expect(text).toMatch(/::warning.*Give ttl, protect to provision-nodes/)
   expect(text).not.toContain('new setting')
-  expect(JSON.parse(account.readParameter('/rke2-action/settings.shop/1')).ttl).toBe('240m')
+  expect(JSON.parse(account.readParameter('/rke2-action/settings.shop/1')).ttl).toBe('4h')
 })
 
 test('before a node has started, an input replaces config without an unfinished change', async () => {

@@ -16,7 +16,7 @@ test('an earlier expiry causes a warning, and a run without ttl moves nothing', 
   const { ok, daysLeft } = await running(`${ONE} --ttl 30d`)
   await ok('up shop')
   expect(daysLeft()).toEqual([30, 30])
-  expect((await ok('up shop --ttl 2d --json')).text).toMatch(/"warning".*it expires earlier/)
+  expect((await ok('up shop --ttl 2d --confirm shop --json')).text).toMatch(/"warning".*it expires earlier/)
   expect(daysLeft()).toEqual([2, 2])
 })
 

@@ -68,7 +68,7 @@ test('a cluster of an earlier release can be protected, and its ttl counts from 
   expect((await ok('up shop --protect')).text).toMatch(/USD a month/)
   expect(inEc2(played)).toEqual(['stop, locked', 'stop, locked'])
   await wait('10d')
-  await ok('up shop --protect=false')
+  await ok('up shop --protect=false --ttl 90m')
   expect(inEc2(played)).toEqual(['stop', 'stop'])
   await wait('80m')
   expect(played.machines().map(({ state }) => state)).toEqual(['running', 'running'])
@@ -118,7 +118,7 @@ test('a user’s own termination protection stays, and a spot instance is named'
   await setLock(played, serverOf(played), true)
   expect((await played.ok('up shop --protect')).text).toMatch(/can’t protect spot instances.* shop-agent-1/)
   expect(new Set(inEc2(played))).toEqual(new Set(['stop, locked', 'terminate']))
-  await played.ok('up shop --protect=false')
+  await played.ok('up shop --protect=false --ttl 4h')
   expect(new Set(inEc2(played))).toEqual(new Set(['terminate, locked', 'terminate']))
 })
 

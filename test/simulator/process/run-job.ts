@@ -42,6 +42,18 @@ export const SIX = [
   'verify-ha',
 ]
 
+export const actionsIn = (command: string): string[] => (command === 'chain' ? SIX : command.split('+'))
+
+/** The options of a line that one of its actions gets. */
+export const inputsFor = (
+  action: string,
+  { command, options }: Pick<CommandLine, 'command' | 'options'>,
+): Variables => ({
+  ...((action === actionsIn(command)[0] || action === 'teardown') && options),
+  ...optionsFor('all', options),
+  ...optionsFor(action, options),
+})
+
 /**
  * Runs a job with one action, as GitHub's runner does: its main step, the next step, and its post step. `chain` stands for the six actions,
  * and `cluster+teardown` for those two. The first gets the options. So does a teardown, which also runs after a failure.
@@ -59,7 +71,7 @@ export async function runJob(
     nextStep(): Promise<boolean>
   },
 ): Promise<Ended & { outputs: Variables; variables: Variables }> {
-  const actions = command === 'chain' ? SIX : command.split('+')
+  const actions = actionsIn(command)
   const directory = mkdtempSync(join(job.directory, 'job-'))
   const names = ['GITHUB_OUTPUT', 'GITHUB_ENV', 'GITHUB_STEP_SUMMARY']
   for (const name of [...names, ...actions]) writeFileSync(join(directory, name), '')
@@ -70,9 +82,7 @@ export async function runJob(
     if (step === 'post' && !metadata.hasPost) return 0
     const inputs = {
       ...metadata.inputs,
-      ...((action === actions[0] || action === 'teardown') && options),
-      ...optionsFor('all', options),
-      ...optionsFor(action, options),
+      ...inputsFor(action, { command, options }),
       ...(cluster && { 'cluster-name': cluster }),
       ...((step === 'post' || 'job-status' in metadata.inputs) && { 'job-status': status }),
     }
