@@ -24,7 +24,8 @@ const upTo = (last: number, unit: number) => Array.from({ length: last }, (_, at
 
 /** Values to try for a hash, besides those of this run and the defaults. */
 const CHOICES: KnownSettings = {
-  ttl: [...upTo(72, 3600), ...upTo(90, 86_400)],
+  // Four hours were the default, so they stay unknown instead of counting as chosen.
+  ttl: [...upTo(72, 3600), ...upTo(90, 86_400)].filter((seconds) => seconds !== 4 * 3600),
   'volume-size': upTo(100, 10),
   balancer: ['nlb', 'nginx', 'none'],
   mesh: ['none', 'tailscale'],

@@ -52,7 +52,8 @@ test('a run that failed before there were machines decides nothing for the next 
     balancer: 'none',
     'server-instance-type': ['m7i-flex.large'],
   })
-  expect(next.spec).toMatchObject({ balancer: 'none', ttl: 4 * HOUR })
+  expect(next.spec.balancer).toBe('none')
+  expect(next.spec.ttl).toBeUndefined()
   expect(world.loadBalancers.size).toBe(0)
 })
 

@@ -65,6 +65,27 @@ test.each([
 })
 
 test.each([
+  ['# ttl: 30d\nprotect: false', '4h'],
+  ['hubble: false\nttl: 30d', ''],
+  ['protect: true', ''],
+])('with only a name and the config file %j, the action gets the ttl "%s"', async (settings, ttl) => {
+  writeFileSync(configFile(), settings)
+  const inputs = { 'cluster-name': 'by-hand' }
+  const { calls, exitCode } = await stubbed.run({
+    workflow: 'create-ephemeral-cluster',
+    event: 'workflow_dispatch',
+    inputs,
+  })
+  expect(exitCode).toBe(0)
+  expect(calls[0]?.inputs['ttl'] ?? '').toBe(ttl)
+})
+
+test('teardown: always needs no ttl, although another job deletes the cluster', async () => {
+  const { calls } = await create({ teardown: 'always', ttl: '' })
+  expect(calls[0]?.inputs['ttl']).toBe('4h')
+})
+
+test.each([
   ['on-failure', ['provision-nodes', 'diagnose', 'teardown']],
   ['always', ['provision-nodes', 'diagnose', 'teardown']],
   ['never', ['provision-nodes', 'diagnose']],

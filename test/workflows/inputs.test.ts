@@ -67,7 +67,9 @@ test.each([
   (file) => {
     const { workflow_call: call, workflow_dispatch: form } = workflowOf(file).on
     const inputs = { ...call?.inputs, ...form?.inputs }
-    for (const name of ['servers', 'agents', 'rke2-version', 'ttl'])
+    // This form needs a ttl for a new cluster. Its own tests show that config wins over the default.
+    const lifetime = file.endsWith('create-ephemeral-cluster.yml') ? [] : ['ttl']
+    for (const name of ['servers', 'agents', 'rke2-version', ...lifetime])
       expect([undefined, '', -1, 'default']).toContain(inputs[name]?.default)
   },
 )
