@@ -28,17 +28,6 @@ export function regionOf(input: string | undefined, env: ActionIo['env']): strin
   throw new UserError('aws-region: no region is set', { code: 'region-missing', hint: regionHint(env) })
 }
 
-/** Masks passwords in URLs. The log has them as typed, and a program may print them decoded. */
-function maskPasswords(urls: readonly (string | undefined)[], log: ActionIo['log']): void {
-  const passwords = urls.flatMap((url) => (url && new URL(url).password) || [])
-  for (const password of passwords)
-    for (const one of new Set([password, decodeURIComponent(password)])) log.secret(one)
-  if (passwords.length)
-    log.warning(
-      'a URL in the settings contains a password. Nodes receive the URL as a Run Command parameter, which others in this AWS account can read',
-    )
-}
-
 /** The context of an operation that needs no cluster's settings. @param region the input `aws-region` */
 export const openAccount = (region: string | undefined, { log, clock, signal, env }: ContextIo) => ({
   aws: awsClients(regionOf(region, env)),
@@ -48,13 +37,11 @@ export const openAccount = (region: string | undefined, { log, clock, signal, en
   signal,
 })
 
-type ContextSettings = ClusterRef &
-  Partial<Pick<ClusterSpec, 'awsRegion' | 'artifactUrl' | 'channelUrl' | 'addressUrl' | 'timeout'>>
+type ContextSettings = ClusterRef & Partial<Pick<ClusterSpec, 'awsRegion' | 'timeout'>>
 
 /** The context of a spec, with clients for AWS and the nodes. */
 export function openContext<Spec extends ContextSettings>(spec: Spec, io: ContextIo): Context<Spec> {
   const { log, clock, signal, env } = io
-  maskPasswords([spec.artifactUrl, spec.channelUrl, spec.addressUrl], log)
   const aws = awsClients(regionOf(spec.awsRegion, env), { clock, signal })
   return {
     spec,

@@ -1,8 +1,11 @@
+import { findSecrets } from '../values/find-secrets.ts'
 import { isObject } from '../values/yaml-object.ts'
 import { durationText, isDuration, isSame, UNKNOWN } from './kept-settings.ts'
 
 /** `1 → 2`, or `adds debug; removes kubelet-arg`. Values of files are left out, as they may be confidential. */
 export function describeChange(name: string, before: unknown, after: unknown): string {
+  // A cluster may have stored a secret, which an input can’t have.
+  if (findSecrets(before).length) return 'replaces a value that had a secret'
   const next = keysOf(after)
   if (!next) return `${after}`.includes('\n') ? 'changes' : `${shown(name, before)} → ${shown(name, after)}`
   const all = differences(keysOf(before) ?? new Map(), next)

@@ -1,4 +1,5 @@
 import { expect, test } from '@jest/globals'
+import { describeChange } from '../../../src/decisions/settings/describe-change.ts'
 import { parseStored } from '../../../src/decisions/settings/kept-settings.ts'
 import { clusterSpec } from '../../../src/decisions/settings/spec.ts'
 
@@ -81,4 +82,9 @@ test.each([
 test('a secret that a cluster has already stored still opens', () => {
   const stored = { 'artifact-url': `https://ci:${SECRET}@mirror.example` }
   expect(parseStored(JSON.stringify(stored)).settings).toEqual(stored)
+})
+
+test('the run that replaces it does not print it', () => {
+  const before = `https://ci:${SECRET}@mirror.example`
+  expect(describeChange('artifact-url', before, 'https://mirror.example')).not.toContain(SECRET)
 })
