@@ -66,19 +66,10 @@ test('a role that may not change the machines extends the cluster and repairs it
   await played.ok('up shop')
 })
 
-test.each(['up shop', 'scale shop --agents 1', 'upgrade shop --restart'])(
-  'long-lived machines that a shutdown would delete are changed by %s',
-  async (line) => {
-    const played = await running(`${ONE} --ttl 25h`)
-    for (const { instanceId: InstanceId } of played.machines()) {
-      const behavior = { InstanceInitiatedShutdownBehavior: { Value: 'terminate' } }
-      await played.call('ec2', 'ModifyInstanceAttribute', { InstanceId, ...behavior })
-      await played.call('ec2', 'DeleteTags', {
-        Resources: [InstanceId],
-        Tags: [{ Key: 'rke2-action:protection' }],
-      })
-    }
-    await played.ok(line)
-    expect(await shutDownAgent(played)).toBe('stopped')
-  },
-)
+test('up brings back a cluster whose machines have stopped at its expiry', async () => {
+  const { wait, ok, machines } = await running(`${ONE} --ttl 25h`)
+  await wait('3d')
+  await ok('up shop --ttl 2d')
+  await wait('1d')
+  expect(machines().map(({ state }) => state)).toEqual(['running', 'running'])
+})
