@@ -31,7 +31,7 @@ inputs:
     required: false
     default: start
   ttl:
-    description: "How long to keep the saved cluster before a sweep deletes it. If unset, a save that replaces a longer-lived save inherits the longer lifetime. The original cluster’s `ttl` doesn’t change. Default: 7d."
+    description: "How long to keep the saved cluster before a sweep deletes it. If unset, it gets at least the lifetime of the save that it replaces, and with `then: delete` the time that the cluster had left. The original cluster’s `ttl` doesn’t change. Default: 7d."
     required: false
 outputs:
   saved:

@@ -30,12 +30,12 @@ export async function ownership(context: Context, view = context.changes?.view):
   const customTags = { ...userTagsIn(tags), ...userTags(spec.tags) }
   const owner = { cluster: spec.clusterName, run: id, repository, customTags }
   if (!Number.isNaN(expiresAt)) return { ...owner, expiresAt }
-  return { ...owner, expiresAt: changes?.expiresAt ?? (view?.expiresAt || fallbackExpiry(context)) }
+  return { ...owner, expiresAt: changes?.expiresAt ?? (view?.expiresAt || fallbackExpiry(context, view)) }
 }
 
 /** For a cluster that has lost its expiry tags, in a run that doesn't set its lifetime. */
-function fallbackExpiry({ clock, spec }: Context): number {
-  if (spec.ttl === undefined && !sourceFor(spec).isCharged) return UNLIMITED
+function fallbackExpiry({ clock, spec }: Context, view: ClusterView | undefined): number {
+  if (spec.ttl === undefined && (view?.hasNodes || !sourceFor(spec).isCharged)) return UNLIMITED
   return timeFrom(clock.now(), spec.ttl ?? BACKSTOP_SECONDS)
 }
 

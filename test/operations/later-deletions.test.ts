@@ -217,3 +217,12 @@ test('a shorter ttl does not shut machines down before their hold ends', async (
   await played.ok('up shop --ttl 1d --confirm shop --checks api')
   expect([Math.min(...ends), played.daysLeft()]).toEqual([7, [7, 7]])
 })
+
+test.each([
+  ['--then delete', '2027-04-04'],
+  ['--then delete --ttl 2d', '2027-01-06'],
+  ['', '2027-01-11'],
+])('a save with "%s" of a cluster of 90 days expires on %s', async (options, day) => {
+  const { ok } = await running(`${ONE} --ttl 90d`)
+  expect((await ok(`save shop --as golden ${options} --json`)).outputs['expires-at']).toMatch(day)
+})

@@ -41,8 +41,11 @@ function findInObject(object: YamlObject): FoundSecret[] {
   const { kind, spec } = object
   // Its descriptions have examples.
   if (kind === 'CustomResourceDefinition') return []
+  const path = [`${kind}/${at(object, 'metadata.name')}`]
+  // One in a List, which the validation of a file lets pass.
+  if (kind === 'Secret' && object['apiVersion'] === 'v1') return [{ path, kind: 'a secret' }]
   const values = valuesContentOf(object)
   const parsed =
     'value' in values ? { ...object, spec: { ...Object(spec), valuesContent: values.value } } : object
-  return findSecrets(parsed, [`${kind}/${at(object, 'metadata.name')}`])
+  return findSecrets(parsed, path)
 }

@@ -13,7 +13,7 @@ export interface LifetimeRequest {
 /** The cluster before the run. */
 export interface LifetimeFacts {
   readonly name: string
-  /** In milliseconds since the epoch; undefined if nothing of the cluster exists. */
+  /** In milliseconds since the epoch; undefined if nothing of the cluster exists, or its tags were removed. */
   readonly expiresAt: number | undefined
   /** The `ttl` that an earlier run chose, in seconds. */
   readonly storedTtl: number | undefined
@@ -61,7 +61,8 @@ function liftProtection(ttl: number | undefined, cluster: LifetimeFacts, now: nu
 
 function decideWithoutTtl(cluster: LifetimeFacts, now: number): Lifetime {
   const { expiresAt = now, storedTtl, isFree, hasServers } = cluster
-  if (!isFree && !hasServers && storedTtl === undefined && !isShortLived(cluster)) return TTL_REQUIRED
+  const hasEnd = hasServers && cluster.expiresAt !== undefined
+  if (!isFree && !hasEnd && storedTtl === undefined && !isShortLived(cluster)) return TTL_REQUIRED
   if (expiresAt > now) return UNCHANGED
   // It is new, or it has expired and is in use again.
   if (isFree && storedTtl === undefined) return endsAt(UNLIMITED)

@@ -7,10 +7,13 @@ export interface FoundSecret {
   readonly kind: string
 }
 
-// Not `secret` or `secretKey`, which mostly name a Kubernetes Secret and one of its entries.
 const NAME =
   '(?:passw(?:or)?d|passphrase|token|(?:api|auth|private|licen[cs]e|secret[-_]?access)[-_]?key|client[-_]?secret)'
 const SECRET_NAME = new RegExp(`${NAME}$`, 'i')
+// These mostly name a Kubernetes Secret or one of its entries, so only a value that looks generated counts.
+const VAGUE_NAME = '(?:secret(?:[-_]?key)?|[-_]pass)'
+const MAYBE_SECRET_NAME = new RegExp(`${VAGUE_NAME}$`, 'i')
+const GENERATED = String.raw`(?=[a-z+/]*\d)(?=[\d+/]*[a-z])[a-z\d][a-z\d+/]{15,}=*`
 const VALUE = String.raw`["']?([^\s"']+)`
 
 const SHAPES: readonly (readonly [kind: string, pattern: RegExp])[] = [
@@ -20,21 +23,29 @@ const SHAPES: readonly (readonly [kind: string, pattern: RegExp])[] = [
   ['an AWS access key', /\b(?:AKIA|ASIA)[A-Z0-9]{16}\b/],
   [
     'a token',
-    /\b(?:gh[pousr]_|github_pat_|glpat-|tskey-[a-z]+-)[\w-]{16}|\bK10[0-9a-f]{64}::|\beyJ[\w-]+\.eyJ[\w-]+\./,
+    /\b(?:gh[pousr]_|github_pat_|glpat-|dckr_pat_|xox[abp]-|tskey-[a-z]+-)[\w-]{16}|\bK10[0-9a-f]{64}::|\beyJ[\w-]+\.eyJ[\w-]+\./,
   ],
 ]
 
 /** How scripts, flags and the files in a ConfigMap give a secret. The group is its value. */
 const ASSIGNMENTS = [
   `${NAME}=${VALUE}`,
-  String.raw`\s--(?:[a-z-]*-)?(?:password|token) +${VALUE}`,
+  String.raw`\s--(?:[a-z-]*-)?(?:password|token|(?:api|auth)-?key) +${VALUE}`,
   String.raw`^[ \t]*[\w.-]*${NAME}: +${VALUE}["']?$`,
+  String.raw`^[ \t]*[\w.-]*${NAME} += +"([^"]+)"$`,
+  `${NAME}": *"([^"]+)"`,
+  String.raw`${VAGUE_NAME}(?:=|"?: *)["']?(${GENERATED})(?![\w.-])`,
+  String.raw`\s(?:-H|--header) +["'][\w-]*${NAME}: *${VALUE}`,
+  String.raw`\baws configure set aws_${NAME} +${VALUE}`,
+  String.raw`\b(?:docker|podman|registry) login [^\n|&;]*(?<= )-p +${VALUE}`,
+  String.raw`\becho +(?:-n +)?${VALUE}["']? *\|.*(?:--password-stdin|\bchpasswd)`,
   `authorization: *(?:bearer|basic) +${VALUE}`,
   String.raw`\bcurl .*(?:-u|--user) +["']?[^\s:]+:${VALUE}`,
 ].map((source) => new RegExp(source, 'gim'))
 
 /** Whether a value is itself the secret, and no switch, variable, template, call or path. */
-const isLiteral = (value: string) => !/^(|true|false|yes|no|none|null|[01])$|^[-/<%]|[$`(]|\{\{/i.test(value)
+const isLiteral = (value: string) =>
+  !/^(|true|false|yes|no|none|null|files|compat|[01])$|^[-/<%]|[$`(]|\{\{/i.test(value)
 
 // Charts take certificates and their keys in base64, which then begin like this.
 const ENCODED_PEM = /LS0tLS1CRUdJTi[\w+/]+/g
@@ -54,9 +65,11 @@ const isTlsKey = (path: readonly string[]) =>
   ['tls', 'ca', 'server', 'client', 'admin', 'remote'].includes(path.at(-2) ?? '') &&
   path.includes('tls')
 
-function isSecretName(path: readonly string[]): boolean {
+function isNamedSecret(path: readonly string[], value: string): boolean {
   const name = path.at(-1) ?? ''
-  return isTlsKey(path) || (SECRET_NAME.test(name) && !name.startsWith('existing'))
+  if (name.startsWith('existing')) return false
+  if (isTlsKey(path) || SECRET_NAME.test(name)) return isLiteral(value)
+  return MAYBE_SECRET_NAME.test(name) && new RegExp(`^${GENERATED}$`, 'i').test(value)
 }
 
 /** The secrets in a value, as far as their names or shapes show them. */
@@ -69,7 +82,7 @@ export function findSecrets(value: unknown, path: readonly string[] = []): Found
     return Object.entries(entries).flatMap(([key, item]) => findSecrets(item, [...path, key]))
   }
   if (typeof value !== 'string' && typeof value !== 'number') return []
-  const isNamed = isSecretName(path) && isLiteral(String(value))
+  const isNamed = isNamedSecret(path, String(value))
   const kind = findKind(String(value)) ?? (isNamed ? 'a secret' : undefined)
   return kind ? [{ path, kind }] : []
 }

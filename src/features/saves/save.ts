@@ -3,6 +3,7 @@ import type { Context } from '../../context/context.ts'
 import { readRequest } from '../../context/read-spec.ts'
 import { resolveSettings } from '../../context/resolve-settings.ts'
 import type { TeardownContext } from '../../context/teardown-context.ts'
+import { endOf, neverExpires } from '../../decisions/state/expiry.ts'
 import { foreignOwner } from '../../decisions/state/owner.ts'
 import { timeTag } from '../../decisions/state/tags.ts'
 import { endJob } from '../../operations/frame/end-job.ts'
@@ -69,11 +70,18 @@ export function runSave(inputs: SaveActionInputs, io: ActionIo<SaveOutput>): Pro
   return operate(save, { ...inputs, given, isTtlGiven: ttl !== NOT_GIVEN }, io)
 }
 
+/** After `then: delete` the save is the only copy, so it keeps the data as long as the cluster would have. In seconds. */
+function defaultLifetime({ changes, clock }: Context, { then, ttl }: SaveInputs): number {
+  const end = then === 'delete' && changes && endOf(changes.view)
+  // Without protection, only a cluster in a local cloud has no end, and its saves go with that cloud.
+  return end && !neverExpires(end) ? Math.max(ttl, Math.ceil((end - clock.now()) / 1000)) : ttl
+}
+
 async function saveThen(context: Context, inputs: SaveInputs, io: ActionIo<SaveOutput>): Promise<void> {
   const { as: name } = inputs
   const lifetime = inputs.isTtlGiven
     ? inputs.ttl
-    : lifetimeAfter(await findSaves(context.aws, name), inputs.ttl)
+    : lifetimeAfter(await findSaves(context.aws, name), defaultLifetime(context, inputs))
   const earlier = inputs.then === 'delete' ? await findSaveOfDeleted(context, name) : undefined
   const save = earlier ?? (await saveCluster(context, { name, lifetime, restart: inputs.then === 'start' }))
   io.output('saved', save.id)

@@ -199,16 +199,22 @@ async function planDeletion(
   return obstacle ? { ...result, failed: true } : result
 }
 
+const NO_EXPIRY = 'it has machines, but no expires-at tag'
+
 /** The age comes first, because only that reason lifts a protection which a pull request has set. */
 async function decide(
   { aws, clock, limit }: LimitedSweepContext,
-  cluster: FoundCluster,
+  cluster: ClusterView,
 ): Promise<SweepDecision & { reason: Reason }> {
   if (limit && cluster.name.startsWith(PULL_REQUEST_PREFIX)) {
     const byAge = decideByAge(cluster, await findOrigin(aws, cluster.name), { limit, now: clock.now() })
     if (byAge) return { ...byAge, reason: { because: 'too old', limit } }
   }
-  return { ...decideSweep(cluster, clock.now()), reason: { because: 'expired' } }
+  const reason = { because: 'expired' } as const
+  // Somebody may have removed the tags in order to keep the cluster.
+  if (cluster.hasNodes && cluster.expiry.state === 'absent')
+    return { decision: 'keep', why: NO_EXPIRY, reason }
+  return { ...decideSweep(cluster, clock.now()), reason }
 }
 
 /** The tag holds the cluster back from sweeps only; each sweep also moves the shutdown timers of its machines. */
@@ -318,6 +324,10 @@ function reportDecision({ log, dryRun }: SweepContext, cluster: SweptCluster): v
   if (decision === 'keep' && why === describeUnreadable(cluster))
     log.warning(
       `${name} stays: ${why}. Correct the tag, because its machines still shut down by their timers. To keep it for good, run ${step('cluster', { 'cluster-name': name, protect: true })}.`,
+    )
+  else if (why === NO_EXPIRY)
+    log.warning(
+      `${name} stays: ${why}. To give it a lifetime, run ${step('cluster', { 'cluster-name': name, ttl: '30d' })}.`,
     )
   else if (decision === 'keep') log.info(`${name} stays: ${why}${cost}`, OUTCOME)
   else if (decision === 'mark') log.warning(`${name} is marked${suffix}: ${why}. A later sweep deletes it.`)

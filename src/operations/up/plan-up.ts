@@ -2,6 +2,7 @@ import type { Context } from '../../context/context.ts'
 import { protectedCluster } from '../../context/destroy.ts'
 import { assertLifetimeChosen } from '../../context/resolve-lifetime.ts'
 import type { KnownSettings } from '../../decisions/settings/kept-settings.ts'
+import { PULL_REQUEST_PREFIX } from '../../decisions/setup/repository.ts'
 import { clustersIn, NEVER } from '../../decisions/state/expiry.ts'
 import type { ClusterNodes } from '../../decisions/state/nodes.ts'
 import { isTypoOf } from '../../decisions/values/did-you-mean.ts'
@@ -48,6 +49,7 @@ export const upPlanner: Planner<unknown, UpPlan> = {
       )
     if (spec.teardown === 'always' && (changes?.expiresAt ?? changes?.formerExpiry) === NEVER)
       throw protectedCluster(spec.clusterName)
+    assertProtectable(spec)
     if (changes?.progress === 'new' && !changes.stored && !nodes.servers.length)
       await checkName(context, chosen)
     if (spec.backupTo) await assertBucketExists(context)
@@ -61,6 +63,18 @@ export const upPlanner: Planner<unknown, UpPlan> = {
     assertLifetimeChosen(context)
     return { steps: [], restore, copy, isNew, images, mayDelete: !wasRestored }
   },
+}
+
+/** Without roles of its own, only a cluster's machines show that no pull request has created it: see `isOfPullRequest`. */
+function assertProtectable({ protect, instanceProfile, clusterName }: Context['spec']): void {
+  if (protect && instanceProfile && clusterName.startsWith(PULL_REQUEST_PREFIX))
+    throw new UserError(
+      `${clusterName} can’t be protected, because it uses instance-profile: without its machines, a sweep would take it for a pull request’s cluster, and delete its volumes and secrets`,
+      {
+        code: 'protect-with-profile',
+        hint: `Nothing was changed. Use a name that does not start with ${PULL_REQUEST_PREFIX}, or leave protect out.`,
+      },
+    )
 }
 
 /** @throws UserError if the settings don't fit the machines that exist */

@@ -7,7 +7,6 @@ import {
   excessOf,
   type Usage,
 } from '../../decisions/setup/budget.ts'
-import { PULL_REQUEST_PREFIX } from '../../decisions/setup/repository.ts'
 import { endOfLimit } from '../../decisions/state/age-limit.ts'
 import { BACKSTOP_SECONDS, timeFrom } from '../../decisions/state/expiry.ts'
 import { allNodes, type ClusterNodes } from '../../decisions/state/nodes.ts'
@@ -34,10 +33,7 @@ export async function planBudget(
     return {}
   })
   const budget = budgetOf(tags)
-  if (!budget) {
-    warnAboutName(context)
-    return []
-  }
+  if (!budget) return []
   if (budget.hours) await warnAboutAge(context, budget, existing)
   if (!launches.length) return []
   const createsBalancer = spec.balancer === 'nlb' && !allNodes(existing).length
@@ -51,14 +47,6 @@ export async function planBudget(
     balancerSubnets: createsBalancer ? subnets : [],
   }
   return excessOf(usage, budget).map(describeExcess)
-}
-
-/** Such a cluster has no role of its own, so only its machines show that no pull request has created it: see `isOfPullRequest`. */
-function warnAboutName({ spec, log }: Context): void {
-  if (spec.protect && spec.instanceProfile && spec.clusterName.startsWith(PULL_REQUEST_PREFIX))
-    log.warning(
-      `once ${spec.clusterName} has lost its last machine, a sweep with the role of rke2-action setup takes it for a pull request’s cluster, and deletes its volumes and secrets even if it is protected. Use a name that does not start with ${PULL_REQUEST_PREFIX}`,
-    )
 }
 
 async function warnAboutAge(

@@ -50,10 +50,48 @@ test.each([
     'ConfigMap/shop.data.app.yaml has',
     object('ConfigMap', { data: { 'app.yaml': `db:\n  password: ${SECRET}\n` } }),
   ],
+  [
+    'valuesContent.s3.secretKey has',
+    object('HelmChart', { spec: { valuesContent: `s3: {secretKey: ${SECRET}}` } }),
+  ],
+  ['env.JWT_SECRET has', withVariable({ name: 'JWT_SECRET', value: SECRET })],
+  ['data.app.json has', object('ConfigMap', { data: { 'app.json': `{"password":"${SECRET}"}` } })],
+  ['data.app.toml has', object('ConfigMap', { data: { 'app.toml': `[db]\npassword = "${SECRET}"` } })],
+  [
+    'Secret/db has',
+    object('List', { items: [{ apiVersion: 'v1', kind: 'Secret', metadata: { name: 'db' } }] }),
+  ],
 ])('a secret is refused, and not repeated: %s', (expected, config) => {
   const messages = messagesFor(config)
   expect(messages).toContain(expected)
   expect(messages).not.toContain(SECRET)
+})
+
+test.each([
+  `export SECRET_KEY=${SECRET}`,
+  `DB_PASS=${SECRET} ./migrate`,
+  `aws configure set aws_secret_access_key ${SECRET}`,
+  `docker login -u ci -p ${SECRET}`,
+  `echo ${SECRET} | docker login -u ci --password-stdin`,
+  `echo 'root:${SECRET}' | chpasswd`,
+  `curl -H 'PRIVATE-TOKEN: ${SECRET}' https://example.com`,
+  `tailscale up --authkey ${SECRET}`,
+  `notify xoxb-${SECRET}`,
+])('a script is refused: %s', (script) => {
+  expect(messagesFor({ 'node-setup': script })).toMatch(/^node-setup: has a (password or )?token/)
+})
+
+test.each([
+  'TLS_SECRET=shop-tls-2027-wildcard FIRST_PASS=2 ./install',
+  'aws ecr get-login-password | docker login -u AWS --password-stdin ecr.example',
+  'echo "$TOKEN" | docker login -u ci --password-stdin',
+  'echo "root:$PASSWORD" | chpasswd',
+  'docker login ghcr.io && mkdir -p data',
+  'curl -H "X-aws-ec2-metadata-token: $TOKEN" "$URL"',
+  'cat >/etc/nsswitch.conf <<END\npasswd: files\nEND',
+  '[ "$token" = "missing" ] && exit 1',
+])('a script is accepted: %s', (script) => {
+  expect(messagesFor({ 'node-setup': script })).toBe('')
 })
 
 test.each([

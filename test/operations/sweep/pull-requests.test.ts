@@ -232,11 +232,12 @@ test('a sweep deletes old buckets and parameters of pull requests by their names
   ])
 })
 
-test('a pr- cluster with the user’s instance profile is spared while it has a machine, and up warns of that limit', async () => {
+test('a pr- cluster with the user’s instance profile is spared while it has a machine, and can’t be protected', async () => {
   const played = await withStack()
   await createOwnProfile(played)
-  const { text } = await played.ok(`up pr-demo ${ALONE} --protect --instance-profile nodes`)
-  expect(/.*last machine.*/.exec(text)?.[0]).toContain('even if it is protected')
+  await played.refused(`up pr-demo ${ALONE} --protect --instance-profile nodes`, 'protect-with-profile')
+  await played.ok(`up pr-demo ${ALONE} --ttl 30d --instance-profile nodes`)
+  await played.refused('up pr-demo --protect', 'protect-with-profile')
   expect([await sweptTomorrow(played), played.names().length]).toEqual([[], 1])
   expect(played.world.parameters.has('/rke2-action/pr-demo/token')).toBe(true)
 })
@@ -245,8 +246,8 @@ test.each([
   'demo --protect --instance-profile nodes',
   'pr-other --protect',
   'pr-other --instance-profile nodes',
-])('plan %s has no warning about the last machine', async (options) => {
+])('plan %s is accepted', async (options) => {
   const played = await withStack()
   await createOwnProfile(played)
-  expect((await played.ok(`plan ${options} ${ONE}`)).text).not.toContain('last machine')
+  expect((await played.run(`plan ${options} ${ONE}`)).exitCode).toBe(0)
 })

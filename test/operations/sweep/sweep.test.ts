@@ -11,6 +11,7 @@ import type { Context } from '../../../src/context/context.ts'
 import { acquireLease } from '../../../src/context/lease/acquire-lease.ts'
 import { withLease } from '../../../src/context/lease/with-lease.ts'
 import { runPhases } from '../../../src/context/phase.ts'
+import { idsOf } from '../../../src/decisions/state/nodes.ts'
 import { clusterPhases } from '../../../src/operations/start/run-start.ts'
 import { sweepMarkdown } from '../../../src/operations/sweep/sweep.ts'
 import { sweep } from '../../../src/operations/sweep/sweep-clusters.ts'
@@ -68,9 +69,11 @@ test('load balancers that Kubernetes created are deleted with the cluster, and r
   expect([world.loadBalancers.size, world.classicBalancers.size]).toEqual([0, 0])
 })
 
-test('a cluster without an expiry is marked first, and deleted by a later sweep', async () => {
+test('leftovers without an expiry are marked first, and deleted by a later sweep', async () => {
   const { context, world } = await fakeCluster({ servers: 1, agents: 0 })
   await runPhases(clusterPhases, context)
+  await terminateInstances(context.aws.ec2, idsOf((await context.nodes()).servers))
+  await context.clock.sleep(HOUR, context.signal)
   for (const [id, { 'rke2-action:expires-at': _, ...tags }] of world.tags) world.tags.set(id, tags)
   expect(decisions(await sweepOf(context, { later: 100 * HOUR, dryRun: true }))).toEqual(['pr-42 mark'])
   const marked = await sweepOf(context)

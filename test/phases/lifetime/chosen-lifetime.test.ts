@@ -143,3 +143,35 @@ test('sweep --delete-saved deletes only that save', async () => {
   ])
   expect([...world.tags.keys()]).toContain('parameter//rke2-action/shop/token')
 })
+
+describe('a cluster whose expiry tags were removed', () => {
+  async function untagged() {
+    const played = await asTyped()
+    await played.ok(`up shop ${QUICK} --protect`)
+    const { tags } = played.world
+    for (const [id, { 'rke2-action:expires-at': _, ...others }] of tags) tags.set(id, others)
+    return played
+  }
+
+  test('keeps its machines through sweeps', async () => {
+    const { ok, wait, names } = await untagged()
+    const before = names()
+    expect((await ok('sweep')).text).toContain('shop stays: it has machines, but no expires-at tag')
+    await wait('1h')
+    await ok('sweep')
+    expect(names()).toEqual(before)
+  })
+
+  test('gets no lifetime that nobody chose', async () => {
+    const { ok, refused } = await untagged()
+    await refused('up shop --checks api', 'ttl-required')
+    await ok('up shop --checks api --ttl 30d')
+  })
+
+  test('gets none from scale either', async () => {
+    const { ok, wait, machines } = await untagged()
+    await ok('scale shop --agents 2')
+    await wait('5h')
+    expect(machines().map(({ isReady }) => isReady)).toEqual([true, true, true])
+  })
+})
