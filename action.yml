@@ -64,7 +64,7 @@ inputs:
     description: Groups of agents with different settings, as a YAML list. It lists all agents, and can’t be combined with `agents`. A group has `name` and `count`, and optionally `instance-type`, `architecture`, `capacity-type`, `image`, `labels`, `taints` and `node-setup`.
     required: false
   node-setup:
-    description: Script or script file to run as root on each node before RKE2 first starts. At most 16 KiB; `none` removes an earlier script. Don’t include secrets, because Systems Manager keeps commands for 30 days.
+    description: Script or script file to run as root on each node before RKE2 first starts. At most 16 KiB; `none` removes an earlier script. A script with a recognizable secret is refused, because Systems Manager keeps commands for 30 days.
     required: false
   volume-size:
     description: "Root volume size in GiB, at least the image’s size. Volumes are gp3, encrypted, and deleted with the node. Default: 30."
@@ -85,7 +85,7 @@ inputs:
     description: "When to delete the cluster at the end of the job: `always`, `never` or `on-failure`. Timeouts and cancellations count as failures, but continue-on-error steps don’t. `on-failure` never deletes a cluster that worked before this run. Default: `always` without `cluster-name`, otherwise `never`."
     required: false
   ttl:
-    description: "Lifetime of the cluster from now. Then EC2 machines and their disks are deleted, and a sweep erases RKE2 and its data from your own machines. A new cluster on EC2 needs `ttl` or `protect`, unless it has no name, a name with `pr-`, `teardown: always` or `isolate`: those get 4h. Your own machines never expire without `ttl`. A running cluster keeps a later expiry, unless you set `confirm`."
+    description: "Lifetime of the cluster from now. Then EC2 machines shut down, and a sweep deletes the cluster and its data, also from your own machines. A new cluster on EC2 needs `ttl` or `protect`, unless it has no name, a name with `pr-`, `teardown: always` or `isolate`: those get 4h. Your own machines never expire without `ttl`. A running cluster keeps a later expiry, unless you set `confirm`."
     required: false
   protect:
     description: "Protect the cluster and its disks from expiry and deletion, until a run sets `false`, which on EC2 needs a `ttl`. Requires `cluster-name`. A pull request’s cluster still has an age limit. Default: unchanged. A restore that replaces a protected cluster is protected too."

@@ -37,7 +37,7 @@ inputs:
     description: "Number of agents (workers), 0 to 1000. Default: 3, or 2 with `topology: edge`."
     required: false
   ttl:
-    description: "Lifetime of the cluster from now. Then EC2 machines and their disks are deleted, and a sweep erases RKE2 and its data from your own machines. A new cluster on EC2 needs `ttl` or `protect`, unless it has no name, a name with `pr-`, `teardown: always` or `isolate`: those get 4h. Your own machines never expire without `ttl`. A running cluster keeps a later expiry, unless you set `confirm`."
+    description: "Lifetime of the cluster from now. Then EC2 machines shut down, and a sweep deletes the cluster and its data, also from your own machines. A new cluster on EC2 needs `ttl` or `protect`, unless it has no name, a name with `pr-`, `teardown: always` or `isolate`: those get 4h. Your own machines never expire without `ttl`. A running cluster keeps a later expiry, unless you set `confirm`."
     required: false
   hold-on-failure:
     description: If the step fails, keep the cluster at least this long for debugging. With `teardown`, this also applies if a later step fails. It doesn’t apply to a cancelled job.

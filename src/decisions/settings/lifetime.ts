@@ -16,7 +16,7 @@ export const lifetimeSettings = {
   ttl: {
     schema: duration.optional(),
     description:
-      'Lifetime of the cluster from now. Then EC2 machines and their disks are deleted, and a sweep erases RKE2 and its data from your own machines. A new cluster on EC2 needs `ttl` or `protect`, unless it has no name, a name with `pr-`, `teardown: always` or `isolate`: those get 4h. Your own machines never expire without `ttl`. A running cluster keeps a later expiry, unless you set `confirm`.',
+      'Lifetime of the cluster from now. Then EC2 machines shut down, and a sweep deletes the cluster and its data, also from your own machines. A new cluster on EC2 needs `ttl` or `protect`, unless it has no name, a name with `pr-`, `teardown: always` or `isolate`: those get 4h. Your own machines never expire without `ttl`. A running cluster keeps a later expiry, unless you set `confirm`.',
     onChange: 'applied',
     actions: ['invite-machines', 'provision-nodes'],
     shortHelp: 7,

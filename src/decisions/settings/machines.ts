@@ -176,7 +176,7 @@ export const machineSettings = {
   'node-setup': {
     schema: setupScript.prefault(''),
     description:
-      'Script or script file to run as root on each node before RKE2 first starts. At most 16 KiB; `none` removes an earlier script. Don’t include secrets, because Systems Manager keeps commands for 30 days.',
+      'Script or script file to run as root on each node before RKE2 first starts. At most 16 KiB; `none` removes an earlier script. A script with a recognizable secret is refused, because Systems Manager keeps commands for 30 days.',
     // A new script reaches existing machines on which RKE2 has not started. setUpNodes warns about the others.
     onChange: 'applied',
     actions: ['provision-nodes', 'scale', 'recover', 'local'],

@@ -33,7 +33,7 @@ const ASSIGNMENTS = [
   String.raw`\s--(?:[a-z-]*-)?(?:password|token|(?:api|auth)-?key) +${VALUE}`,
   String.raw`^[ \t]*[\w.-]*${NAME}: +${VALUE}["']?$`,
   String.raw`^[ \t]*[\w.-]*${NAME} += +"([^"]+)"$`,
-  `${NAME}": *"([^"]+)"`,
+  String.raw`${NAME}": *"([^"\s]+)"`,
   String.raw`${VAGUE_NAME}(?:=|"?: *)["']?(${GENERATED})(?![\w.-])`,
   String.raw`\s(?:-H|--header) +["'][\w-]*${NAME}: *${VALUE}`,
   String.raw`\baws configure set aws_${NAME} +${VALUE}`,
@@ -67,7 +67,8 @@ const isTlsKey = (path: readonly string[]) =>
 
 function isNamedSecret(path: readonly string[], value: string): boolean {
   const name = path.at(-1) ?? ''
-  if (name.startsWith('existing')) return false
+  // Charts annotate pods with the checksum of a Secret.
+  if (/^existing|checksum/.test(name)) return false
   if (isTlsKey(path) || SECRET_NAME.test(name)) return isLiteral(value)
   return MAYBE_SECRET_NAME.test(name) && new RegExp(`^${GENERATED}$`, 'i').test(value)
 }

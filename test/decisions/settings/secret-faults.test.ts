@@ -109,6 +109,10 @@ test.each([
   },
   { 'node-setup': 'git clone ssh://git@example.com/shop\necho "token: missing here"' },
   withVariable({ name: 'DB_PASSWORD', valueFrom: { secretKeyRef: { name: 'db', key: 'password' } } }),
+  object('Deployment', {
+    spec: { template: { metadata: { annotations: { 'checksum/secret': 'a1'.repeat(32) } } } },
+  }),
+  object('ConfigMap', { data: { 'en.json': '{"password": "Your password"}' } }),
   object('Pod', { spec: { automountServiceAccountToken: false, image: 'oci://ghcr.io/shop@sha256:00' } }),
   object('HelmChart', {
     spec: { valuesContent: 'auth: {password: "", existingSecret: db, secretKey: password}' },
