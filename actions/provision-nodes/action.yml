@@ -178,7 +178,7 @@ inputs:
     description: RKE2’s registries.yaml, with mirrors and passwords, as YAML or a file path.
     required: false
   storage:
-    description: "Default StorageClass of a new cluster. `local`: directories on the nodes. `ebs`: EBS volumes, deleted with the cluster. `none`: install your own. Default: local."
+    description: "Default StorageClass of a new cluster. `local`: directories on the nodes. `ebs`: EBS volumes, deleted with the cluster unless their reclaim policy is Retain. `none`: install your own. Default: local."
     required: false
   cloud-provider:
     description: "`none` or `aws`. With `aws`, each LoadBalancer Service gets a load balancer, which is deleted with the cluster. Only for a new cluster. Default: none."

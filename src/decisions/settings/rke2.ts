@@ -132,7 +132,7 @@ export const rke2Settings = {
   storage: {
     schema: choice('local', 'ebs', 'none').prefault('local'),
     description:
-      'Default StorageClass of a new cluster. `local`: directories on the nodes. `ebs`: EBS volumes, deleted with the cluster. `none`: install your own.',
+      'Default StorageClass of a new cluster. `local`: directories on the nodes. `ebs`: EBS volumes, deleted with the cluster unless their reclaim policy is Retain. `none`: install your own.',
     onChange: {
       advice:
         'only applies to a new cluster. Change the StorageClass with kubectl, or use another cluster-name',
