@@ -73,3 +73,11 @@ test('a stack keeps its key, its boundary and its budget', async () => {
   expect(world.parameters.get('/rke2-action/shop/token').keyId).toMatch(/^arn:aws:kms:/)
   expect(world.roles.get('rke2-shop-eu-west-1').permissionsBoundary).toMatch(/policy\/Boundary$/)
 })
+
+test('a range that it opened is closed when allowed-cidrs no longer lists it', async () => {
+  const { ok, world } = await open('ec2')
+  await ok('up shop --checks api --allowed-cidrs 203.0.113.0/24')
+  const { rules } = [...world.securityGroups.values()].find(({ name }) => name === 'shop-balancer')
+  const ranges = rules.flatMap(({ fromPort, peer }) => (fromPort === 6443 && peer.cidr) || [])
+  expect(ranges.filter((range) => !range.startsWith('172.'))).toEqual(['203.0.113.0/24'])
+})

@@ -141,12 +141,6 @@ describe('the address of runner', () => {
   })
 })
 
-test('a range that the last release opened is closed', async () => {
-  const played = await start({ from: '492a2bda-ec2' })
-  await played.ok(`up ${AGAIN} --allowed-cidrs ${OFFICE}`)
-  expect(openTo(played, 6443)).toEqual([OFFICE])
-})
-
 test('removing one of security-group-ids fails until no machine has it', async () => {
   const played = await start()
   const [VpcId] = played.world.network.vpcs.keys()

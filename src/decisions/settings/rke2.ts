@@ -9,13 +9,13 @@ import { admissionScalar, podSecurity } from './pod-security.ts'
 import { auditPolicy, auditScalar } from './server-policies.ts'
 import { NEW_CLUSTER, REGISTERED, RESTART, SERVER_PHASES, type Setting } from './setting.ts'
 
-/** RKE2 and Cilium. */
 /** RKE2 reads both 644 and 0644 as octal. */
 function withCanonicalMode(file: unknown): unknown {
   const key = 'write-kubeconfig-mode'
   return isObject(file) && key in file ? { ...file, [key]: Number(file[key]) } : file
 }
 
+/** RKE2 and Cilium. */
 export const rke2Settings = {
   'rke2-version': {
     schema: versionInput.prefault('stable'),

@@ -15,7 +15,7 @@ afterEach(() => {
 
 const show = (values: Record<string, string>) => runReport({ values, command: [], output: 'plain' })
 
-test('a report of an earlier release is printed, and becomes a page beside it', async () => {
+test('a report is printed, and becomes a page beside it', async () => {
   const lines: string[] = []
   jest.spyOn(process.stdout, 'write').mockImplementation((text) => lines.push(String(text)) > 0)
   const report = join(directory, 'old.json')

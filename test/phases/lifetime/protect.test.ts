@@ -26,7 +26,7 @@ const serverOf = ({ machines }: Played) =>
 const setLock = (played: Played, InstanceId: string, Value: boolean) =>
   played.call('ec2', 'ModifyInstanceAttribute', { InstanceId, DisableApiTermination: { Value } })
 
-/** An account with the role `old`, whose policies can't modify instances, as those of earlier releases. */
+/** An account with the role `old`, whose policies can't modify instances. */
 async function withOldRole() {
   const played = await withStack()
   const rights = permissions.filter(({ action }) => action !== 'ec2:ModifyInstanceAttribute')
