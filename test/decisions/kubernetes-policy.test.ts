@@ -44,8 +44,8 @@ test.each([
 })
 
 test('the cluster’s name is the only placeholder, and there are no other actions', () => {
-  expect(policy.Statement.flatMap(({ Action = [] }) => Action)).toHaveLength(12)
-  expect(text.match(/CLUSTER/g)).toHaveLength(3)
+  expect(policy.Statement.flatMap(({ Action = [] }) => Action)).toHaveLength(13)
+  expect(text.match(/CLUSTER/g)).toHaveLength(4)
 })
 
 test.each([

@@ -27,12 +27,12 @@ test('a value is found if there are few, or if the run has it too', () => {
 test('a cluster that is older than storage and rke2-config has none', () => {
   expect(find('tls-san=4f53cd')).toMatchObject({ storage: 'none', 'rke2-config': {} })
   // The action provision-nodes has no tls-san, so nothing is known about them.
-  expect(find('ttl=5be21f')).toEqual({ ttl: 4 * 3600 })
+  expect(find('ttl=daa603')).toEqual({ ttl: 8 * 3600 })
 })
 
 test('a tag that an earlier run has left does not override newer values', () => {
-  const tags = { 'rke2-action:settings-1': 'ttl=5be21f', 'rke2-action:settings-9': 'ttl=daa603' }
-  expect(settingsInTags(tags, [])).toEqual({ ttl: 4 * 3600 })
+  const tags = { 'rke2-action:settings-1': 'ttl=daa603', 'rke2-action:settings-9': 'ttl=5be21f' }
+  expect(settingsInTags(tags, [])).toEqual({ ttl: 8 * 3600 })
 })
 
 test('the settings are completed from the hashes, AWS and the machines', async () => {

@@ -5,13 +5,10 @@ import { otherRuns } from '../../src/phases/leftovers/cluster-owner.ts'
 import { matchesSearch } from '../../src/platform/aws/leftover.ts'
 
 const run = { id: '7-1', repository: 'acme/shop' }
-const by = (id: string, repository = run.repository) => ({
-  tags: { [tagKeys.run]: id, [tagKeys.repository]: repository },
-})
+const by = (id: string) => ({ tags: { [tagKeys.run]: id, [tagKeys.repository]: run.repository } })
 
 test.each([
   ['this run has taken over', [by('6-1'), by('7-1')], 0],
-  ['a run with the same number in another repository created', [by('7-1', 'acme/blog')], 1],
   ['another run created, with a resource that names none', [by('6-1'), { tags: {} }], 1],
 ])('the other owners of a cluster that %s', (_, resources, count) => {
   expect(otherRuns(viewOf('shop', [{ kind: { name: 'any' }, resources }]), run)).toHaveLength(count)

@@ -49,7 +49,7 @@ const REPOSITORY_ID = {
   Type: 'String',
   AllowedPattern: '[0-9]+',
   ConstraintDescription:
-    'must be the id of the repository: run rke2-action setup again with --repository-id, and deploy with the command that it prints',
+    'must be the id of the repository: give it to setup as --repository-id, and deploy with the command that setup prints',
   Description: 'The id of the repository, so that whoever takes over its name gets no role.',
 }
 

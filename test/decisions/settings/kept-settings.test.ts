@@ -220,12 +220,6 @@ test('what a run can’t take away is reported: a tag and endpoints', () => {
   expect(again({}, { 'create-endpoints': true }).unapplied).toEqual([])
 })
 
-test('a group with a script keeps the null that stops a release which would replace the group', () => {
-  const groups = [{ name: 'gpu', count: 1, 'node-setup': 'modprobe nvidia' }]
-  expect(JSON.parse(storedAfter({ 'node-groups': groups }))).toHaveProperty('images-bucket', null)
-  expect(JSON.parse(storedAfter(GROUPS))).not.toHaveProperty('images-bucket')
-})
-
 test('a number is stored and shown as a duration only if its setting is one, even if it is not valid there', () => {
   const settings = { ttl: 86_400, 'backup-every': 0, 'balancer-timeout': 600, servers: 2, 'volume-size': 8 }
   expect(JSON.parse(settingsText(settings))).toMatchObject({

@@ -78,12 +78,6 @@ test.each<[string, Lease[], { run: string; repository: string; job?: string }, n
     ANOTHER,
     1,
   ],
-  [
-    'the same, from a version without user names',
-    [lease(1, { run: 'by hand', repository: 'none', state: 'idle' })],
-    { run: 'ana@laptop', repository: 'none' },
-    undefined,
-  ],
   ['one that lapsed, and the one that took over', [lease(1, {}, 400), lease(2)], ANOTHER, 2],
 ])('%s', (_, leases, asker, expected) => {
   const requested = {

@@ -21,7 +21,7 @@ const property = (name: string) => name.replace(/-(\w)/g, (_, letter: string) =>
 
 /** `spec.volumeSize`, or `{ volumeSize }` of an argument. A name of one word may also be read from something else. */
 const isRead = (name: string) =>
-  new RegExp(`((spec|settings|requested)\\.|[{,]\\s*)${property(name)}\\b`).test(code)
+  new RegExp(`((spec|settings|requested|options)\\.|[{,]\\s*)${property(name)}\\b`).test(code)
 
 /** `inputs['dry-run']`, `inputs.restart`, or `{ 'dry-run': dryRun }` of an argument. */
 const isReadByRun = (name: string) =>

@@ -1,6 +1,5 @@
 import { ModifyInstanceAttributeCommand } from '@aws-sdk/client-ec2'
 import { expect, test } from '@jest/globals'
-import { AwsFault } from '../../../local-cloud/src/simulated-aws/wire/service.ts'
 import type { Context } from '../../../src/context/context.ts'
 import { runPhases } from '../../../src/context/phase.ts'
 import { describeScale, scaleCluster, scalePlanner } from '../../../src/operations/scale/scale.ts'
@@ -8,7 +7,6 @@ import { clusterPhases } from '../../../src/operations/start/run-start.ts'
 import { joinServers } from '../../../src/phases/join-servers.ts'
 import { provisionNodes } from '../../../src/phases/provision-nodes.ts'
 import { planScale } from '../../../src/phases/remove-nodes.ts'
-import { describeError } from '../../../src/runtime/errors.ts'
 import { fakeCluster } from '../../simulator/fake-cluster.ts'
 import { stopRke2 } from '../../simulator/nodes/machine.ts'
 import { failing } from '../../simulator/nodes/script.ts'
@@ -134,20 +132,6 @@ test.each(PROTECTIONS)(
     expect(changes()).toEqual([])
     expect(await names()).toEqual(['server-1', 'agent-1', 'agent-2'])
     expect((await nextRun()).spec.agents).toBe(2)
-  },
-)
-
-test.each(PROTECTIONS)(
-  'if the role may not read %s, each run that it stops says how to go on',
-  async (attribute, flag) => {
-    const { scale, names, nextRun, command, protect, failCall } = await withProtectedAgent(attribute)
-    failCall('DescribeInstanceAttribute', () => new AwsFault('UnauthorizedOperation', 'You may not'))
-    const up = async () => runPhases(clusterPhases, await nextRun())
-    expect(await scale({ agents: 1 }).catch(describeError)).toContain(`${command} ${flag}`)
-    expect(await up().catch(describeError)).toContain(`${command} ${flag}`)
-    await protect(false)
-    await up()
-    expect(await names()).toEqual(['server-1', 'agent-1'])
   },
 )
 

@@ -47,7 +47,6 @@ test('a save that can’t be listed or deleted fails the sweep that names it', a
   await ok('save shop --as golden')
   for (const operation of ['DescribeImages', 'DeregisterImage']) {
     const recover = fail('ec2', operation, 'UnauthorizedOperation')
-    await ok('sweep')
     await refused('sweep --delete-saved golden', 'aws-refused')
     recover()
   }

@@ -30,7 +30,11 @@ const setLock = (played: Played, InstanceId: string, Value: boolean) =>
 async function withOldRole() {
   const played = await withStack()
   const rights = permissions.filter(({ action }) => action !== 'ec2:ModifyInstanceAttribute')
-  await createRole(played.iam, 'old', [rolePolicy(rights, 'deploy'), rolePolicy(rights, 'teardown')])
+  await createRole(
+    played.iam,
+    'old',
+    ['deploy', 'teardown', 'kms'].map((name) => rolePolicy(rights, name)),
+  )
   return played
 }
 
@@ -145,7 +149,7 @@ test('a role that can’t lift the protection deletes nothing until the user has
   const { text, calls } = await run('down shop --protect=false')
   expect(text).toMatch(/for id in( i-\w+){3}; do aws ec2 .* --no-disable-api-termination; done/)
   expect(calls.filter((call) => /^Delete(?!Parameter)/.test(call))).toEqual([])
-  expect((await ok('up shop --protect=false')).text).toMatch(/in EC2 was not lifted/)
+  expect((await ok('up shop --protect=false --ttl 1h')).text).toMatch(/in EC2 was not lifted/)
   await refused('scale shop --agents 1', 'removal-blocked', 'protected')
   for (const { instanceId } of machines()) await setLock(played, instanceId, false)
   await ok('down shop')

@@ -22,6 +22,7 @@ import { formatNames } from '../../../src/runtime/name-ranges.ts'
 import { identifyNode } from '../../../src/verify/checks/probes/selected-nodes.ts'
 import { parseRequestLog, trafficCsv } from '../../../src/verify/report/traffic.ts'
 import { saveEnv } from '../../save-env.mjs'
+import { withEncryptedPart } from '../../simulator/nodes/encrypt-part.ts'
 import { answering } from '../aws/model/answering.ts'
 
 // What a compromised node can return.
@@ -30,7 +31,8 @@ const node = { instanceId: 'i-1', name: 'demo-agent-1' }
 const answered = (script, answer, by = node) =>
   outcomeOf(script, by, { status: 'Success', exitCode: 0, output: JSON.stringify(answer) })
 const runnerOf = (answer) => ({
-  run: async (script, nodes) => nodes.map((one) => answered(script, answer, one)),
+  run: async (script, nodes) =>
+    nodes.map((one) => answered(script, withEncryptedPart(answer, script.settings['PART_KEY']), one)),
 })
 const packed = (text) => gzipSync(text).toString('base64')
 const CLEAR = '\u001b[2J\u0008'

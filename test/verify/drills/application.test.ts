@@ -10,6 +10,7 @@ import { verifyWith } from '../../../src/verify/verify-cluster.ts'
 import { verifyOptions } from '../../../src/verify/verify-inputs.ts'
 import { podOf } from '../../decisions/workloads/a-diagnosis-input.ts'
 import { aShop, type Shop } from '../../decisions/workloads/a-shop.ts'
+import { withEncryptedPart } from '../../simulator/nodes/encrypt-part.ts'
 import { packedFile } from '../../simulator/nodes/script.ts'
 import { aCluster } from '../checks/a-cluster.ts'
 import { healthy } from '../checks/a-context.ts'
@@ -48,7 +49,7 @@ async function drill(nodes: string[], inputs = {}, answers = {}, arrange?: (shop
       fails: failsAt(start + at * 100, at),
     }))
   const own = {
-    'read-workloads': () => packedFile(JSON.stringify(input)),
+    'read-workloads': ({ PART_KEY }) => withEncryptedPart(packedFile(JSON.stringify(input)), PART_KEY),
     'read-links': () => packedFile(JSON.stringify(links)),
     'await-parts': () => ({ missing: [] }),
     'service-address': () => ({ address: '10.43.0.20', end: true }),

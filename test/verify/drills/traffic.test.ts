@@ -92,7 +92,7 @@ test.each([
 
 test.each([
   [{ probe: 'shop/health' }, 'probe: must be a URL', scale],
-  [{ probe: 'http://me:secret@shop/' }, 'probe: must have no user or password', scale],
+  [{ probe: 'http://me:secret@shop/' }, 'probe: must have no user, password or token', scale],
   [{ 'max-failed-probes': '0' }, 'max-failed-probes: needs probe', scale],
   [{ 'max-write-latency': '5' }, 'must be a number with ms', scale],
   [{ probe: 'http://shop/' }, 'probe: only applies during drills', verifyHa],

@@ -22,7 +22,15 @@ const textOf = (page: string) =>
     .replace(/\s+/g, ' ')
 
 const DRILL = {
-  requests: [{ what: 'writes', stepSeconds: 1, answered: [9, 0, 0, 8], failed: [0, 1, 0, 0] }],
+  requests: [
+    {
+      what: 'writes',
+      stepSeconds: 1,
+      answered: [9, 0, 0, 8],
+      failed: [0, 1, 0, 0],
+      gaps: [{ after: 1, seconds: 2 }],
+    },
+  ],
   events: [{ after: 1.2, what: 'demo-server-1 lost power' }],
 }
 
@@ -75,7 +83,7 @@ test('text from other sources is escaped everywhere', () => {
 test('a drill has its curve: outages, answered and failed requests, events', () => {
   const page = reportHtml(withFinding('lose-one-server', DRILL))
   expect(page).toContain('viewBox="0 0 4 9"')
-  expect(page).toContain('<path class="outage" d="M1 9V0h1V9zM2 9V0h1V9z"/>')
+  expect(page).toContain('<path class="outage" d="M1.00 0V9h2.00V0z"/>')
   expect(page).toContain('<path class="fail" d="M1 9V8h1V9z"/>')
   expect(textOf(page)).toContain('1.2 s: demo-server-1 lost power')
 })
