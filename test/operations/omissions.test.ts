@@ -77,3 +77,11 @@ describe('a running component that a new file leaves out', () => {
     await ok(line)
   })
 })
+
+test('after up with a smaller group, its advice removes the extra machine', async () => {
+  const { ok, names } = await running(`${SERVER} ${groups('{name: gpu, count: 2}')}`)
+  const { text } = await ok(`up shop ${groups(GPU)}`)
+  const [, scale] = /run rke2-action (.*), and give it the same node-groups/.exec(text)
+  await ok(`${scale} ${groups(GPU)}`)
+  expect(names()).toHaveLength(2)
+})

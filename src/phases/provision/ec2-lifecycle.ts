@@ -119,10 +119,13 @@ async function registerAndAwait(
 function warnAboutExtraMachines({ spec, log }: Context, nodes: ClusterNodes): void {
   const roles = (['servers', 'agents'] as const).filter((role) => nodes[role].length > spec[role])
   const more = roles.map((role) => pluralize(nodes[role].length - spec[role], `more ${role.slice(0, -1)}`))
-  if (more.length)
-    log.warning(
-      `the cluster has ${more.join(' and ')} than requested. To remove the extra machines, run ${step('scale', Object.fromEntries(roles.map((role) => [role, spec[role]])))}`,
-    )
+  if (!more.length) return
+  // A number of agents doesn't say which group is to shrink.
+  const byGroups = roles.includes('agents') && spec.nodeGroups.length > 0
+  const sizes = roles.filter((role) => role === 'servers' || !byGroups).map((role) => [role, spec[role]])
+  log.warning(
+    `the cluster has ${more.join(' and ')} than requested. To remove the extra machines, run ${step('scale', Object.fromEntries(sizes))}${byGroups ? ', and give it the same node-groups' : ''}`,
+  )
 }
 
 async function terminate(context: Context, node: ClusterNode, permit: Permit): Promise<void> {
