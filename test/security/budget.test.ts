@@ -78,7 +78,7 @@ test('plan finds nothing missing or unclear under either role, with any teardown
 })
 
 test('a stack without a budget limits neither the size nor the age of a cluster', async () => {
-  const { actAs, ok, wait, names } = await withStack({}, {}, stackWithoutBudget())
+  const { actAs, ok, run, wait, names } = await withStack({}, {}, stackWithoutBudget())
   actAs(PULL_REQUEST)
   await ok(`up pr-1 ${ONE} --agent-instance-type m6i.2xlarge --volume-size 200 --ttl 7d`)
   await ok(`up pr-2 ${ONE}`)
@@ -87,7 +87,8 @@ test('a stack without a budget limits neither the size nor the age of a cluster'
   expect(obstaclesOf(await ok('plan prod --teardown always --json'))).toBe('')
   await ok(`up prod ${ONE} --storage ebs`)
   await wait('2d')
-  await ok('sweep')
+  // Its role can't look for leftover instance profiles.
+  expect((await run('sweep')).text).toContain('deploy the stack again')
   expect(names()).toEqual(['pr-1-agent-1', 'pr-1-server-1'])
 })
 

@@ -79,6 +79,9 @@ const message = ({ action, resource }: Permission) => `${action} on ${resource}`
 // Only beside target groups of another controller, as in teardown.test.ts.
 const FOREIGN_TARGETS = 'elasticloadbalancing:DescribeTargetHealth on *'
 
+// Only for a volume that stays, as in namesakes.test.ts.
+const RETAINED_VOLUME = 'ec2:CreateTags on ec2:*:*:volume/*'
+
 const OUTSIDE_EC2 = [
   'ssm:DeleteActivation on *',
   'ssm:DeregisterManagedInstance on ssm:*:*:managed-instance/*',
@@ -104,9 +107,14 @@ const NOT_REACHED: Readonly<Record<PolicyRole, readonly string[]>> = {
   protect: [],
   restrict: [],
   access: SESSIONS,
-  verify: [CONSOLE],
+  // The second is for clusters with backups, as in restorable.test.ts.
+  verify: [CONSOLE, 'ssm:DescribeParameters on *'],
   teardown: [FOREIGN_TARGETS, ...OUTSIDE_EC2],
   sweep: [
+    // For a held cluster, as in shutdown.test.ts.
+    'ec2:CreateTags on ec2:*:*:instance/*',
+    ...Array(2).fill('ec2:ModifyInstanceAttribute on ec2:*:*:instance/*'),
+    RETAINED_VOLUME,
     FOREIGN_TARGETS,
     'ec2:CreateTags on ec2:*:*:*/*',
     'elasticloadbalancing:AddTags on elasticloadbalancing:*:*:loadbalancer/net/*',
@@ -115,7 +123,7 @@ const NOT_REACHED: Readonly<Record<PolicyRole, readonly string[]>> = {
     'iam:TagInstanceProfile on iam::*:instance-profile/rke2-action/rke2-*',
     ...OUTSIDE_EC2,
   ],
-  kubernetes: [],
+  kubernetes: [RETAINED_VOLUME],
   bake: [],
   save: [],
   // For advanced parameters.

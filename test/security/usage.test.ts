@@ -38,7 +38,9 @@ test.each(['', 'create-vpc', 'protect', 'cloud-provider aws', 'backup-to s3://ac
     // Fake machines have no API. test/workflows/real-aws.test.ts connects through a session.
     await connect(' --api-access balancer -- true')
     const { outputs, startedAt } = await extend(' --json')
-    expect(Math.round((Date.parse(outputs['expires-at']) - startedAt) / 3_600_000)).toBe(24)
+    const hours = Math.round((Date.parse(outputs['expires-at']) - startedAt) / 3_600_000)
+    // Own machines have no expiry to extend, and the command gives them none.
+    expect(isOwn ? outputs['expires-at'].slice(0, 4) : hours).toBe(isOwn ? '9999' : 24)
     await remove()
     expect([names(), world.registrations.size]).toEqual([[], 0])
   },

@@ -1,6 +1,6 @@
 import * as z from 'zod'
-import { startAdvice } from '../../decisions/failures/stopped-machines.ts'
 import type { ClusterNode } from '../../decisions/state/nodes.ts'
+import { startAdvice } from '../../platform/machines/start-advice.ts'
 import { defineScript } from '../../platform/nodes/define-script.ts'
 import { formatNames, groupedEvidence } from '../../runtime/name-ranges.ts'
 import { step } from '../../runtime/next-step.ts'

@@ -386,8 +386,8 @@ test('one server that answers is enough', async () => {
 })
 
 test.each([
-  ['today’s', [], 0],
-  ['an earlier', ['ssm:SendCommand', 'ssm:ListCommandInvocations', 'pricing:GetProducts'], 2],
+  ['the shipped', [], 0],
+  ['a narrower', ['ssm:SendCommand', 'ssm:ListCommandInvocations', 'pricing:GetProducts'], 2],
 ])('down with %s policy deletes what it can prove', async (_, without, left) => {
   const played = await running()
   listInCluster(played, siteOfShop(played), addClaim(played, 'a'))

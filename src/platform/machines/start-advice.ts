@@ -1,6 +1,6 @@
+import { type ClusterNode, isOwnMachine, nodeNamesOf } from '../../decisions/state/nodes.ts'
 import { formatNames } from '../../runtime/name-ranges.ts'
 import { step } from '../../runtime/next-step.ts'
-import { type ClusterNode, isOwnMachine, nodeNamesOf } from '../state/nodes.ts'
 
 /** How to bring back machines that are off. Only EC2's can be started for the user. */
 export function startAdvice(stopped: readonly ClusterNode[]): string {
