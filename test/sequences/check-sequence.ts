@@ -14,6 +14,7 @@ import { asPlanned, dryRunOf } from './invariants/as-planned.ts'
 import { endKept } from './invariants/end-kept.ts'
 import { hostsKept } from './invariants/hosts-kept.ts'
 import { lastLines } from './invariants/last-lines.ts'
+import { watchErasures } from './invariants/nothing-erased.ts'
 import { addCreated, nothingLeft } from './invariants/nothing-left.ts'
 import { nothingLost } from './invariants/nothing-lost.ts'
 import { type Requests, withCommand, withDefaults } from './invariants/requests.ts'
@@ -48,6 +49,8 @@ export interface Outcome {
 interface Session extends Outcome {
   readonly play: Play
   requests: Requests
+  /** The violations of `watchErasures` since the last step. */
+  readonly erased: Violation[]
   listed: string
   /** What every command has printed. */
   readonly printed: string[]
@@ -138,7 +141,9 @@ async function takeTurn(session: Session, command: Command, isRecommended: boole
 }
 
 function coveredBy({ line: { isAction, command, options }, operation, result, hasFaults }: Turn): string[] {
-  const modes = ['restore-from', 'from', 'teardown', 'confirm', 'config'].filter((name) => name in options)
+  const modes = ['restore-from', 'from', 'teardown', 'confirm', 'config', 'cluster-owner'].filter(
+    (name) => name in options,
+  )
   return [
     isAction ? `uses ${command}` : command,
     ...modes.map((mode) => `${operation} --${mode}`),
@@ -147,6 +152,9 @@ function coveredBy({ line: { isAction, command, options }, operation, result, ha
     ...result.scripts.map(({ name }) => name),
   ]
 }
+
+/** The codes of refusals that the sequences must meet. */
+const REFUSALS = ['cluster-owned', 'ttl-required', 'confirmation-required']
 
 async function checkCommand(session: Session, command: Command, isRecommended = false): Promise<void> {
   const turn = await takeTurn(session, command, isRecommended)
@@ -157,6 +165,8 @@ async function checkCommand(session: Session, command: Command, isRecommended = 
   session.requests = turn.requests
   if (result.interruptedAt && command.interrupt) session.covered.add(command.interrupt.signal)
   session.isFresh = hasSucceeded(turn) && operation === 'up' && own(turn, after)[0]?.cluster === 'shop'
+  for (const code of REFUSALS)
+    if (result.errors.some((error) => error.code === code)) session.covered.add(code)
   if (!hasSucceeded(turn)) return
   for (const name of coveredBy(turn)) session.covered.add(name)
   const works = ['up', 'scale', 'upgrade', 'recover', 'install-cilium'].includes(operation)
@@ -278,7 +288,7 @@ async function checkEnd(session: Session, sequence: Sequence, earlier: Check | u
   // A colleague may have locked a resource, or removed its tags.
   for await (const violation of nothingLeft(user, { printed, beforeSweep }))
     if (!covered.has('drift')) violations.push(violation)
-  violations.push(...(neighbourKept?.() ?? []))
+  violations.push(...session.erased.splice(0), ...(neighbourKept?.() ?? []))
 }
 
 type Check = () => Iterable<Violation>
@@ -306,7 +316,7 @@ async function checkSteps(session: Session, sequence: Sequence) {
     await checkStep(session, step).catch((error) =>
       session.violations.push(['the account has failed', `${JSON.stringify(step)}: ${error.stack}`]),
     )
-    session.violations.push(...(neighbourKept?.() ?? []))
+    session.violations.push(...session.erased.splice(0), ...(neighbourKept?.() ?? []))
     if (!session.violations.length) await checkList(session)
     if (session.violations.length) return repeatable
   }
@@ -320,19 +330,21 @@ export async function checkSequence(
   program?: Program,
   { sendsChanges = true } = {},
 ): Promise<Outcome> {
-  const played = await play({ program, from, sendsChanges })
+  const played = await play({ program, from, sendsChanges, addsTtl: false })
+  const erasures = watchErasures(played, () => session.config)
   const printed: string[] = []
   const run: Play['run'] = async (...given) => {
-    const result = await played.run(...given)
+    const result = await erasures.run(...given)
     printed.push(result.text)
     return result
   }
-  const user = { ...played, run }
+  const user = { ...played, run, wait: erasures.wait }
   const outcome = { transcript: [], violations: [], covered: new Set<string>(), text: '' }
   const session: Session = {
     ...outcome,
     play: user,
     requests: {},
+    erased: erasures.violations,
     listed: '',
     printed,
     config: {},
@@ -341,6 +353,7 @@ export async function checkSequence(
   if (from) {
     const [line, seen] = [parseLine(RECORDED[from] ?? ''), observe(user.account)]
     const before = { ...seen, machines: [], resources: [] }
+    erasures.adopt(line)
     session.requests = withDefaults(
       withCommand({}, { line, operation: 'up', before, exitCode: 0 }),
       'shop',

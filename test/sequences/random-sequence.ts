@@ -31,31 +31,42 @@ const interrupt = fc.record({
   at: weighted([3, fc.integer({ min: 1, max: 12 })], [1, fc.integer({ min: 1, max: 30 })]),
 })
 
+const BLOG = { 'env:GITHUB_REPOSITORY': 'acme/blog' }
+/** Other jobs run in acme/shop. This repository uses the same names, mostly by accident. */
+const blog = fc.constantFrom<Options>(BLOG, BLOG, { ...BLOG, 'cluster-owner': 'acme/shop' })
+
 interface Chances {
   readonly cluster?: Arbitrary<string | undefined>
   /** In percent. */
   readonly interrupted?: number
   readonly asAction?: number
   readonly withProgram?: number
+  /** Of the jobs, those of a second repository. */
+  readonly fromBlog?: number
 }
 
 function command(
   name: string,
   given: Arbitrary<Options> = fc.constant({}),
-  { cluster = mostlyShop, interrupted = 15, asAction = 25, withProgram = 0 }: Chances = {},
+  { cluster = mostlyShop, interrupted = 15, asAction = 25, withProgram = 0, fromBlog = 10 }: Chances = {},
 ): Arbitrary<Command> {
   return fc
     .record({
       cluster,
       options: given,
       isAction: sometimes(asAction, fc.constant(true)).map(Boolean),
+      ofBlog: sometimes(fromBlog, blog),
       program: sometimes(withProgram, fc.constantFrom('true', 'false')),
       interrupt: sometimes(interrupted, interrupt),
       secondsLeft: sometimes(6, fc.integer({ min: 3, max: 5 })),
       faults: sometimes(6, fc.integer({ min: 1, max: 999 })),
     })
-    .map(({ interrupt, secondsLeft, faults, ...line }) => ({
-      line: lineOf({ ...line, command: (line.isAction && ACTIONS[name]) || name }),
+    .map(({ interrupt, secondsLeft, faults, ofBlog, options: { confirm, ...given }, ...line }) => ({
+      line: lineOf({
+        ...line,
+        command: (line.isAction && ACTIONS[name]) || name,
+        options: { ...given, ...(confirm && { confirm: line.cluster }), ...(line.isAction && ofBlog) },
+      }),
       ...(interrupt && { interrupt }),
       // Retries take longer than those few seconds.
       ...(faults ? { faults } : secondsLeft && { secondsLeft }),
@@ -65,13 +76,13 @@ function command(
 const SMALL = { servers: '1', agents: '1' }
 const MACHINES = {
   ...{ servers: 50, agents: 40, 'node-groups': 35, 'server-instance-type': 50, 'agent-instance-type': 60 },
-  ...{ 'volume-size': 60, 'artifact-url': 30, balancer: 60, ttl: 85, protect: 15 },
+  ...{ 'volume-size': 60, 'artifact-url': 30, balancer: 60, ttl: 100, protect: 15 },
 }
 const NODES = { 'server-labels': 50, 'agent-labels': 50, 'rke2-config': 75, 'node-setup': 25, images: 20 }
 const CHANGES = {
   ...{ servers: 10, agents: 15, 'node-groups': 6, 'server-instance-type': 6, 'agent-instance-type': 12 },
   ...{ 'volume-size': 10, 'agent-labels': 8, 'rke2-config': 8, 'rke2-version': 8, ttl: 45, protect: 12 },
-  ...{ 'node-setup': 6, images: 6 },
+  ...{ 'node-setup': 6, images: 6, confirm: 25 },
 }
 const version = fc.constantFrom('v1.34', 'v1.35')
 
@@ -79,9 +90,14 @@ const create = version.chain((one) =>
   command('up', options({ ...MACHINES, ...NODES, 'backup-to': 25 }, { ...SMALL, 'rke2-version': one }), {
     cluster: shop,
     interrupted: 10,
+    asAction: 50,
+    fromBlog: 0,
   }),
 )
-const phase = (name: string) => command(name, undefined, { cluster: shop, asAction: 100, interrupted: 5 })
+/** With nothing but a size. */
+const createBare = command('up', fc.constant(SMALL), { cluster: shop, interrupted: 0 })
+const phase = (name: string) =>
+  command(name, undefined, { cluster: shop, asAction: 100, interrupted: 5, fromBlog: 3 })
 const provision = (given: Arbitrary<Options>) =>
   command('provision-nodes', given, { cluster: shop, asAction: 100 })
 
@@ -116,7 +132,9 @@ const exec = command('exec', fc.constant({ on: 'all' }), { asAction: 0 }).map((s
   line: `${step.line} -- true`,
 }))
 const scale = (interrupted = 15) =>
-  command('scale', options({ servers: 40, agents: 50, 'node-groups': 20, 'dry-run': 4 }), { interrupted })
+  command('scale', options({ servers: 40, agents: 50, 'node-groups': 30, confirm: 20, 'dry-run': 4 }), {
+    interrupted,
+  })
 const upgrade = (interrupted = 15) =>
   command('upgrade', options({ 'rke2-version': 50, 'rke2-config': 55, restart: 15 }), {
     interrupted,
@@ -131,7 +149,7 @@ const restore = (cluster: Arbitrary<string>, always: Options = {}) =>
   command(
     'up',
     options(
-      { isolate: 60, teardown: 35, ttl: 30, servers: 60 },
+      { isolate: 60, teardown: 35, ttl: 50, servers: 60 },
       { 'restore-from': 's3://acme/shop', ...always },
     ),
     { cluster },
@@ -143,7 +161,7 @@ const save = (interrupted = 15) =>
     afterSave.map((more) => parseLine(`save --as golden ${more}`).options),
     { cluster: shop, interrupted },
   )
-const copy = command('up', options({ ttl: 40, teardown: 20 }, { from: 'golden' }), {
+const copy = command('up', options({ ttl: 70, teardown: 20 }, { from: 'golden' }), {
   cluster: fc.oneof(test, test, shop),
 })
 const recover = command(
@@ -169,6 +187,7 @@ const look = fc.oneof(
 const bare = (name: string) => command(name, undefined, { cluster: shop, interrupted: 5 })
 
 const wait = fc.record({ wait: fc.constantFrom('6m', '80m', '5h', '2d', '31d') })
+const days = fc.record({ wait: fc.constantFrom('1d', '3d', '10d', '45d') })
 const lose = fc.record({
   lose: fc.constantFrom(
     ['shop-agent-1'],
@@ -213,6 +232,20 @@ const threeServers = command('scale', fc.constant({ servers: '3' }), { cluster: 
 const moreAgents = command('scale', fc.constant({ agents: '3' }), { cluster: shop, interrupted: 0 })
 const protect = command('up', fc.constant({ protect: 'true' }), { cluster: shop })
 
+const unprotect = command('up', options({ ttl: 40 }, { protect: 'false' }), { cluster: shop })
+const addGroup = command('scale', options({ 'node-groups': 100, confirm: 20 }), { cluster: shop })
+
+const ofBlog = (name: string, given?: Arbitrary<Options>) =>
+  command(name, given, { cluster: shop, asAction: 100, fromBlog: 100, interrupted: 5 })
+const blogJob = fc.oneof(
+  ofBlog('up', options({ ttl: 50, teardown: 50, agents: 20 })),
+  ofBlog('down'),
+  ofBlog('scale', options({ agents: 100 })),
+  ofBlog('upgrade', options({ restart: 100 })),
+  ofBlog('save', fc.constant(parseLine('save --as golden --then delete').options)),
+  ofBlog('kubeconfig'),
+)
+
 const inOrder = (...steps: Arbitrary<Step>[]): Arbitrary<Step[]> => fc.tuple(...steps)
 const maybe = (step: Arbitrary<Step>) => sometimes(50, step).map((one) => one ?? { wait: '1s' })
 
@@ -240,6 +273,10 @@ const episode = weighted<Step[]>(
   [2, build.chain((one) => inOrder(load(80, fc.constant(one)), load(0, fc.constant(one)), moreAgents))],
   [2, inOrder(protect, shutDown, fc.oneof(up, anyStep), follow)],
   [3, inOrder(up, anyStep)],
+  [5, inOrder(blogJob, maybe(blogJob))],
+  [3, inOrder(protect, unprotect, days, sweep)],
+  [3, inOrder(addGroup, maybe(addGroup))],
+  [3, inOrder(up, days, sweep)],
 )
 
 const OWN = { machines: 'own', servers: '1', agents: '2' }
@@ -255,7 +292,7 @@ const join = fc.record({
 })
 const upOwn = command(
   'up',
-  options({ ttl: 50, protect: 25, teardown: 10, 'node-setup': 15, images: 15 }, OWN),
+  options({ ttl: 30, confirm: 40, protect: 25, teardown: 10, 'node-setup': 15, images: 15 }, OWN),
   ofShop,
 )
 const scaleOwn = (agents: string) => command('scale', fc.constant({ agents }), ofShop)
@@ -265,18 +302,19 @@ const ownEpisode = weighted<Step[]>(
   [3, inOrder(scaleOwn('1'))],
   [6, inOrder(fc.oneof(upgrade(), backup, load(), exec, look, recover, follow))],
   [3, inOrder(down, follow)],
-  [2, inOrder(wait, sweep)],
+  [4, inOrder(fc.oneof(wait, days), sweep)],
   [2, inOrder(shutDown, fc.oneof(down, upOwn, scaleOwn('1'), exec), fc.constant({ turnOn: true }), upOwn)],
   [2, inOrder(scaleOwn('1'), invite(fc.constant(OWN)), join, scaleOwn('2'))],
 )
 
 const start = weighted<Sequence>(
   [12, create.map((step) => ({ steps: [step] }))],
+  [2, inOrder(createBare, days, create).map((steps) => ({ steps }))],
   [1, inOrder(provision(options(MACHINES, SMALL)), ...PHASES.map(phase)).map((steps) => ({ steps }))],
   [7, fc.constantFrom(...Object.keys(RECORDED)).map((from) => ({ from, steps: [] }))],
 )
 
-const ownStart = inOrder(invite(options({ ttl: 60 }, OWN)), join, upOwn).map((steps) => ({ steps }))
+const ownStart = inOrder(invite(options({ ttl: 30 }, OWN)), join, upOwn).map((steps) => ({ steps }))
 
 const followedBy = (first: Arbitrary<Sequence>, next: Arbitrary<Step[]>): Arbitrary<Sequence> =>
   fc.tuple(first, fc.array(sometimes(75, next), { minLength: 4, maxLength: 4 })).map(([one, episodes]) => ({
@@ -323,7 +361,7 @@ const controllers = fc.record({
 })
 
 const failedLaunch = fc.constant<Sequence>({
-  steps: [{ overQuota: 'up shop --servers 1 --agents 1 --timeout 3m' }],
+  steps: [{ overQuota: 'up shop --servers 1 --agents 1 --ttl 4h --timeout 3m' }],
 })
 
 /** A cluster beside a namesake, and what a user may do with it. In the end, time passes until it has expired. */

@@ -21,6 +21,7 @@ export const OPERATIONS = [
   ...['up --config', 'load', 'exec', 'node-setup', 'invite', 'restore-machine', 'powered off', 'faults'],
   ...[`from ${HASHED_SETTINGS}`, `from ${SHARED_TOKEN}`, 'SIGINT', 'SIGKILL', 'drift', 'together'],
   ...['time', 'restore', 'jobs', 'kill'],
+  ...['cluster-owned', 'up --cluster-owner', 'ttl-required', 'confirmation-required'],
 ]
 
 /** Few seeds that do all that, together with `UNDISTURBED`. After a change of the generator, `npm run bench -- sequences` names others. */
@@ -30,7 +31,7 @@ export const SAMPLE = [79, 21, 7, 15, 89, 112, 6, 18, 22, 76, 16, 64, 116, 187, 
 export const UNDISTURBED: Record<string, Sequence> = {
   'day two': {
     steps: [
-      { line: 'up shop --servers 3 --agents 1 --rke2-version v1.34' },
+      { line: 'up shop --servers 3 --agents 1 --rke2-version v1.34 --ttl 4h' },
       { line: 'scale shop --servers 1' },
       { line: 'upgrade shop --rke2-version v1.35' },
       { line: 'load shop ./first.tar' },
@@ -43,7 +44,9 @@ export const UNDISTURBED: Record<string, Sequence> = {
   },
   'what deletes later': {
     steps: [
-      { line: 'up shop --servers 1 --agents 0 --balancer none --backup-to s3://acme --backup-every 6h' },
+      {
+        line: 'up shop --servers 1 --agents 0 --balancer none --backup-to s3://acme --backup-every 6h --ttl 30d',
+      },
       ...[
         { later: 'jobs', nth: 0 },
         { later: 'kill', nth: 5 },
@@ -54,7 +57,7 @@ export const UNDISTURBED: Record<string, Sequence> = {
   },
   'chained actions and a restore': {
     steps: [
-      { line: 'uses provision-nodes shop --servers 1 --agents 1' },
+      { line: 'uses provision-nodes shop --servers 1 --agents 1 --ttl 4h' },
       ...['bootstrap-first-server', 'join-servers', 'join-agents', 'install-cilium'].map((action) => ({
         line: `uses ${action} shop`,
       })),

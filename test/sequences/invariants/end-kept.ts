@@ -71,7 +71,11 @@ function* asGiven(
   if (!requests[line.cluster ?? '']?.protect.includes(endsAt > FOR_EVER))
     yield [`after ${operation} protect is not as it was given`, facts]
   const ttl = millisecondsOf(line.options['ttl'] ?? '')
-  if (endsAt < FOR_EVER && (endsAt < before.now + ttl - 1000 || endsAt > after.now + ttl + MARGIN_MS))
+  // Without `confirm`, a later end stays.
+  const isKept =
+    !line.options['confirm'] && before.resources.some(({ expiresAt }) => expiresAt === Date.parse(tag))
+  const isLate = !isKept && endsAt > after.now + ttl + MARGIN_MS
+  if (endsAt < FOR_EVER && (endsAt < before.now + ttl - 1000 || isLate))
     yield ['ttl does not count from now', facts]
 }
 
