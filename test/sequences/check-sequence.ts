@@ -293,10 +293,10 @@ async function checkEnd(session: Session, sequence: Sequence, earlier: Check | u
 
 type Check = () => Iterable<Violation>
 
-async function checkControllers(session: Session, { controllers, neighbour }: Sequence): Promise<void> {
+async function checkControllers(session: Session, { controllers }: Sequence): Promise<void> {
   if (!controllers) return
   session.transcript.push(`# our controllers: ${JSON.stringify(controllers)}`)
-  for await (const violation of addCreated(session.play, controllers, Boolean(neighbour?.sharesGroup)))
+  for await (const violation of addCreated(session.play, controllers))
     if (!session.covered.has('drift')) session.violations.push(violation)
 }
 

@@ -40,13 +40,11 @@ const IN_DOUBT = 'ours, perhaps without a proof'
 export async function* addCreated(
   user: Play,
   { created, isTornDown }: Controllers,
-  isGroupShared: boolean,
 ): AsyncIterable<Violation> {
   const site = siteOfShop(user)
   if (!site) return
-  // The rules of our nodes' group outlast the machines.
-  const hasLastingProof = (name: string) =>
-    /^(classic|network)/.test(name) || (name.startsWith('idle') && !isGroupShared)
+  // The rules of our nodes' group outlast the machines. One that admits a group of the user's proves nothing.
+  const hasLastingProof = (name: string) => /^(classic|network)/.test(name)
   // A group of the user's would block the deletion of a VPC that was created for the cluster.
   const isShared = user.world.network.vpcs.get(site.vpcId)?.isDefault
   for (const name of created.filter((one) => isShared || !one.startsWith('idle')))

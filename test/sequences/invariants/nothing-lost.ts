@@ -1,5 +1,5 @@
 import type { Seen, SeenMachine } from '../../simulator/observe.ts'
-import { settingsIn } from './requests.ts'
+import { countsIn, settingsIn } from './requests.ts'
 import {
   deletedIn,
   type Invariant,
@@ -46,7 +46,7 @@ function isSurplus(turn: Turn, { role, group = '' }: SeenMachine): boolean {
   const size = settingsIn(turn.line)[`${role}s`]
   if (turn.operation !== 'scale' || size === undefined) return false
   const byGroup = 'node-groups' in turn.line.options && role === 'agent'
-  const wanted = Number(byGroup ? (new RegExp(`\\b${group || '-'}:(\\d+)`).exec(size)?.[1] ?? 0) : size)
+  const wanted = byGroup ? (countsIn(size)[group] ?? 0) : Number(size)
   const staying = own(turn, turn.before).filter(
     (one) =>
       one.role === role &&
@@ -87,6 +87,9 @@ function hasExpired({ before, after }: Turn, { kind, cluster, expiresAt }: Resou
 
 function mayDelete(turn: Turn, resource: Resource): boolean {
   const { line, operation } = turn
+  // It goes with its load balancer, whatever an interrupted run has left in its own tags.
+  if (resource.kind === 'listener' && deletedIn(turn).some(({ kind }) => kind === 'load-balancer'))
+    return true
   if (operation === 'sweep' && hasExpired(turn, resource)) return !isProtected(turn, resource.cluster)
   if (resource.saved) return mayDeleteSaved(turn, resource)
   if (operation === 'bake-image')

@@ -90,8 +90,9 @@ export function settingsIn({ options }: CommandLine): Record<string, string> {
     settings['backup-every'] = String(millisecondsOf(options['backup-every']) / 1000)
   if (!options['node-groups']) return settings
   const groups = parse(options['node-groups'])
-  settings['agents'] = groupsText(groups.map(({ name, count }) => [name, count]))
-  for (const group of groups) settings[`instance-type of ${group.name}`] = group['instance-type']
+  // Machines show the group `agents` as no group.
+  settings['agents'] = groupsText(groups.map(({ name, count }) => [name === 'agents' ? '' : name, count]))
+  for (const { name, 'instance-type': type } of groups) if (type) settings[`instance-type of ${name}`] = type
   return settings
 }
 

@@ -95,7 +95,8 @@ const WORK: Readonly<Record<string, Missing>> = {
   backup: ({ result }) => !result.scripts.some(({ name }) => name === 'take-backup') && 'no backup was taken',
   'bake-image': ({ after }) =>
     !after.resources.some(({ kind, saved: id }) => kind === 'image' && !id) && 'there is no image',
-  sweep: ({ before, after, result }) => {
+  sweep: ({ line, before, after, result }) => {
+    if (line.options['delete-saved']) return false
     const names = [...new Set(after.resources.map(({ cluster, saved: id }) => id ?? cluster))]
     const isOver = (name?: string) =>
       after.resources.every((one) => (one.saved ?? one.cluster) !== name || one.expiresAt < before.now)
