@@ -8,6 +8,7 @@ import {
   NO_END,
   newOrders,
   type Orders,
+  ordersAfter,
   ordersErasure,
   setsLifetime,
 } from './orders.ts'
@@ -82,7 +83,6 @@ export function watchErasures(user: Play, readConfig: () => object | undefined) 
     const end = chosenEnd(line, orders, { now: before.now, isNew: !worked, earlierTtl })
     if (setsLifetime(line) && options['ttl'])
       earlierTtl = Math.min(earlierTtl, millisecondsOf(options['ttl']))
-    const isScale = operationOf(line) === 'scale'
     clusters.set(cluster, {
       ...orders,
       endsAt: Math.min(orders.endsAt, end ?? NO_END),
@@ -93,12 +93,10 @@ export function watchErasures(user: Play, readConfig: () => object | undefined) 
     const result = await work()
     judge()
     running.delete(command)
-    const current = clusters.get(cluster) ?? orders
-    if (result.exitCode !== 0) {
-      if (isScale) clusters.set(cluster, { ...current, unfinished: [...current.unfinished, line] })
-    } else if (end !== undefined)
-      clusters.set(cluster, { ...current, endsAt: end, isProtected: options['protect'] === 'true' })
-    else if (isScale) clusters.set(cluster, { ...current, unfinished: [] })
+    clusters.set(
+      cluster,
+      ordersAfter(clusters.get(cluster) ?? orders, line, { end, exitCode: result.exitCode }),
+    )
     return result
   }
 

@@ -69,6 +69,18 @@ export function chosenEnd(line: CommandLine, orders: Orders, situation: Situatio
   return lifetimes.length ? now + Math.min(...lifetimes) : undefined
 }
 
+/** The orders once a command has ended. `end` is its `chosenEnd`. */
+export function ordersAfter(
+  orders: Orders,
+  line: CommandLine,
+  { end, exitCode }: { end: number | undefined; exitCode: number | null },
+): Orders {
+  if (operationOf(line) === 'scale')
+    return { ...orders, unfinished: exitCode === 0 ? [] : [...orders.unfinished, line] }
+  if (exitCode !== 0 || end === undefined) return orders
+  return { ...orders, endsAt: end, isProtected: line.options['protect'] === 'true' }
+}
+
 /** A machine that has joined its cluster. */
 export interface Member {
   readonly id: string
