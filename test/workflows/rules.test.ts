@@ -17,6 +17,7 @@ import {
   ownPath,
   REUSABLE,
   reusable,
+  type Step,
   steps,
   textOf,
   workflowOf,
@@ -207,6 +208,29 @@ describe('this repository on GitHub', () => {
       [`${REUSABLE}/release.yml move-major-tag`, 'publish'],
     ])
   })
+})
+
+test('a deletion keeps a cluster that worked before the run, unless that is its purpose or the cluster is the run’s own', () => {
+  const inExamples = examples().flatMap(({ place, text }) =>
+    Object.values<Job>(parse(text).jobs ?? {}).map((job): [string, Job] => [place, job]),
+  )
+  const deletes = ({ uses = '', with: given = {} }: Job | Step) =>
+    /actions\/teardown|cluster-down/.test(uses)
+      ? !given['keep-existing']
+      : given['teardown'] === 'always' || given['then'] === 'delete'
+  const deleting = [...jobs, ...inExamples].filter(([, job]) => [job, ...(job.steps ?? [])].some(deletes))
+  expect(deleting.map(([place]) => place.replace(/:\d+$/, '')).toSorted()).toEqual(
+    [
+      // The user has asked for the deletion.
+      ...['datacenter', 'edge', 'ephemeral'].map((name) => `${CALLERS}/create-${name}-cluster.yml delete`),
+      'actions/save/README.md',
+      // The cloud ends with the job.
+      ...[`${REUSABLE}/cluster-local.yml local`, `${REUSABLE}/real-cluster.yml rke2`],
+      // The name has the ID of the run or of the repository.
+      ...[`${CALLERS}/nightly-restore.yml teardown`, `${CALLERS}/pr-status-check.yml aws`],
+      ...[`${CALLERS}/saved-cluster.yml save`, `${CALLERS}/saved-cluster.yml test`],
+    ].toSorted(),
+  )
 })
 
 describe('a workflow that makes a cluster', () => {
