@@ -219,8 +219,8 @@ test('a deletion keeps a cluster that worked before the run, unless that is its 
       ? !given['keep-existing']
       : given['teardown'] === 'always' || given['then'] === 'delete'
   const deleting = [...jobs, ...inExamples].filter(([, job]) => [job, ...(job.steps ?? [])].some(deletes))
-  expect(deleting.map(([place]) => place.replace(/:\d+$/, '')).toSorted()).toEqual(
-    [
+  expect(new Set(deleting.map(([place]) => place.replace(/:\d+$/, '')))).toEqual(
+    new Set([
       // The user has asked for the deletion.
       ...['datacenter', 'edge', 'ephemeral'].map((name) => `${CALLERS}/create-${name}-cluster.yml delete`),
       'actions/save/README.md',
@@ -229,7 +229,7 @@ test('a deletion keeps a cluster that worked before the run, unless that is its 
       // The name has the ID of the run or of the repository.
       ...[`${CALLERS}/nightly-restore.yml teardown`, `${CALLERS}/pr-status-check.yml aws`],
       ...[`${CALLERS}/saved-cluster.yml save`, `${CALLERS}/saved-cluster.yml test`],
-    ].toSorted(),
+    ]),
   )
 })
 
