@@ -25,7 +25,7 @@ export const OPERATIONS = [
 ]
 
 /** Few seeds that do all that, together with `UNDISTURBED`. After a change of the generator, `npm run bench -- sequences` names others. */
-export const SAMPLE = [79, 21, 7, 15, 89, 112, 6, 18, 22, 76, 16, 64, 116, 187, 17]
+export const SAMPLE = [20, 83, 122, 21, 57, 3, 87, 152, 140, 4, 6, 12]
 
 /** What those seeds only do after a fault or a signal, and so may or may not finish. */
 export const UNDISTURBED: Record<string, Sequence> = {
@@ -34,6 +34,9 @@ export const UNDISTURBED: Record<string, Sequence> = {
       { line: 'up shop --servers 3 --agents 1 --rke2-version v1.34 --ttl 4h' },
       { line: 'scale shop --servers 1' },
       { line: 'upgrade shop --rke2-version v1.35' },
+      { line: 'uses upgrade shop --restart' },
+      { line: 'save shop --as golden' },
+      { line: 'up test --from golden --teardown always' },
       { line: 'load shop ./first.tar' },
       ...['plan shop', 'verify shop', 'logs shop', 'list', 'kubeconfig shop -- true'].map((line) => ({
         line,
