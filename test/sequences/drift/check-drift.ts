@@ -12,7 +12,7 @@ import { driftsOf } from './drifts.ts'
 const WAITS = '--timeout 3m'
 
 const UP = `up shop ${WAITS} ${CHECKS}`
-const UNPROTECT = `${UP} --protect=false`
+const UNPROTECT = `${UP} --protect=false --ttl 30d`
 const DOWN = `down shop ${WAITS}`
 
 /** Each list gets a drifted cluster of its own. A command that repairs or deletes it comes first or last. */

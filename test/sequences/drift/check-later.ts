@@ -106,7 +106,7 @@ async function* restore(user: Play, nth = 0): AsyncIterable<Violation> {
   // An older one may have had another number.
   const source = nth ? backups.filter((key) => key.startsWith('shop/')).at(nth % 2) : 'shop'
   const { exitCode, text } = await run(
-    `up shop --restore-from s3://acme/${source} --isolate=false ${BACKUPS} ${CHECKS}`,
+    `up shop --restore-from s3://acme/${source} --isolate=false --ttl 30d ${BACKUPS} ${CHECKS}`,
   )
   if (exitCode && !nth)
     return yield ['the newest backup can’t be restored after an up that has passed', text.slice(-600)]
