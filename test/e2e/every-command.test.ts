@@ -235,6 +235,7 @@ step('down and sweep leave nothing but the key, which backups need', async () =>
   const Tags = [{ Key: 'rke2-action:expires-at', Value: '2020-01-01T00:00:00Z' }]
   await ec2(account()).send(new CreateTagsCommand({ Resources: [image], Tags }))
   await run('sweep --delete-saved stocked')
+  await run('sweep')
   expect(await resources()).toEqual(['/rke2-action-backups/key'])
 })
 

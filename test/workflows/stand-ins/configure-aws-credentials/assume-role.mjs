@@ -7,7 +7,12 @@ const [role, region] = [env['INPUT_ROLE-TO-ASSUME'], env['INPUT_AWS-REGION']]
 // The default subject of a job without an environment (github/docs, "OpenID Connect reference"). For a schedule, act has no ref.
 const context =
   env.GITHUB_EVENT_NAME === 'pull_request' ? 'pull_request' : `ref:${env.GITHUB_REF || 'refs/heads/main'}`
-const claims = { aud: 'sts.amazonaws.com', sub: `repo:${env.GITHUB_REPOSITORY}:${context}` }
+const claims = {
+  aud: 'sts.amazonaws.com',
+  sub: `repo:${env.GITHUB_REPOSITORY}:${context}`,
+  // As in test/security/stack.ts.
+  repository_id: '4711',
+}
 
 const isLike = (claim, pattern) =>
   new RegExp(`^${pattern.split('*').map(RegExp.escape).join('.*')}$`).test(claim)
