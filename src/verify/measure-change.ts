@@ -9,7 +9,7 @@ import { formatNames } from '../runtime/name-ranges.ts'
 import { type ChangeLimitInputs, limitsOfChange } from './change-limits.ts'
 import { checkContextOf } from './checks/probes/check-context-of.ts'
 import { fail, pass, type Verdict } from './checks/verdict/check.ts'
-import { describeWrites } from './drills/evaluate-traffic.ts'
+import { describeWrites, evaluateTraffic } from './drills/evaluate-traffic.ts'
 import { type Timeline, whileWriting } from './drills/while-writing.ts'
 import { publishFiles, type ReportOutput, type ReportPaths } from './publish-report.ts'
 import type { Finding, Report } from './report/report.ts'
@@ -66,8 +66,9 @@ export async function measureChange(
   const startedAt = context.clock.now()
 
   async function report(result: Verdict, isComplete: boolean): Promise<Report> {
-    const verdict = { ...result, ...timeline, events: marksOf(nodeEvents, versions ? 'restart' : 'join') }
-    const finding = await measuredFinding(checks, { name, claim, verdict, startedAt }, { ...options, limits })
+    const marked = { ...result, ...timeline, events: marksOf(nodeEvents, versions ? 'restart' : 'join') }
+    const verdict = timeline.traffic ? evaluateTraffic(marked, timeline.traffic, limits) : marked
+    const finding = await measuredFinding(checks, { name, claim, verdict, startedAt }, options)
     const detail = [finding.detail, timeline.traffic && describeWrites(timeline.traffic)]
       .filter(Boolean)
       .join('; ')

@@ -3,7 +3,7 @@ import * as z from 'zod'
 import type { InputError } from '../decisions/settings/settings.ts'
 import { findSecrets } from '../decisions/values/find-secrets.ts'
 import { count, duration, text } from '../decisions/values/values.ts'
-import type { TrafficLimits } from './drills/evaluate-traffic.ts'
+import { NOTICE_MS, type TrafficLimits } from './drills/evaluate-traffic.ts'
 
 const milliseconds = text(
   /^[1-9]\d{0,5}(ms|s|m)$/,
@@ -31,6 +31,8 @@ export const WRITE_GAP_SECONDS = 20
  */
 export const RESTART_SECONDS = 120
 const PROBE_GAP_SECONDS = 20
+/** How long some requests may go on failing after Kubernetes has noticed a lost node. */
+const PARTIAL_OUTAGE_SECONDS = 30
 
 /** Inputs of every action that measures what users notice: during drills, an upgrade, or a change of size. */
 export const trafficInputs = {
@@ -55,7 +57,9 @@ export const trafficInputs = {
   'max-probe-latency': milliseconds.optional().describe('Limit for the p99 latency of `probe`.'),
   'max-failed-probes': count(0, 1_000_000, 'requests')
     .optional()
-    .describe('How many `probe` requests may fail in each drill, upgrade or scale.'),
+    .describe(
+      `How many \`probe\` requests may fail in each loss of a drill, or in an upgrade or scale. Default: any number, but not for more than ${NOTICE_MS / 1000 + PARTIAL_OUTAGE_SECONDS}s on end.`,
+    ),
 }
 
 export type TrafficInputs = z.output<z.ZodObject<typeof trafficInputs>>
@@ -94,6 +98,10 @@ export function trafficOptions(
     limits: {
       writeLatency: given['max-write-latency'],
       probeGap: given['longest-probe-gap'] ?? PROBE_GAP_SECONDS * 1000,
+      partialOutage:
+        given['max-failed-probes'] === undefined
+          ? Math.max(PARTIAL_OUTAGE_SECONDS * 1000, given['longest-probe-gap'] ?? 0)
+          : undefined,
       probeLatency: given['max-probe-latency'],
       failedProbes: given['max-failed-probes'],
     },

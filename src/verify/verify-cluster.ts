@@ -2,10 +2,9 @@ import { join } from 'node:path'
 import type { Context } from '../context/context.ts'
 import { isIsolated } from '../decisions/settings/backups.ts'
 import { allNodes, type ClusterNodes, type MachineCounts } from '../decisions/state/nodes.ts'
-import type { Application } from '../decisions/workloads/application.ts'
 import { ifWithoutPods, restoreCheck } from '../features/backups/verify/restore.ts'
 import { redactSecrets } from '../platform/nodes/redact-secrets.ts'
-import { firstLineOf, hintOf } from '../runtime/errors.ts'
+import { firstLineOf } from '../runtime/errors.ts'
 import { DETAIL } from '../runtime/events.ts'
 import { loadChecks } from './checks/all-checks.ts'
 import type { CheckContext } from './checks/probes/check-context.ts'
@@ -20,15 +19,11 @@ import {
   type SkippedCheck,
   selectChecks,
 } from './checks/verdict/select-checks.ts'
-import { withAftermath } from './drills/aftermath.ts'
 import { drillsOf, selectDrills } from './drills/all-drills.ts'
 import type { Drill } from './drills/drill.ts'
-import { evaluateApplication } from './drills/evaluate-application.ts'
-import { evaluateTraffic } from './drills/evaluate-traffic.ts'
-import { observeApplication } from './drills/find-application.ts'
+import { findVictim } from './drills/find-victim.ts'
 import { awaitOtherDrill, healKilledDrill } from './drills/other-drill.ts'
-import { failIfUnanswered } from './drills/run-safely.ts'
-import { waitForStartingServers } from './drills/wait-for-recovery.ts'
+import { runDrill } from './drills/run-drill.ts'
 import { withStandIns } from './mark-stand-ins.ts'
 import { usualConcerns, withFaults } from './point-to-settings.ts'
 import { type Finding, type Report, verdictOf } from './report/report.ts'
@@ -42,6 +37,8 @@ export interface VerifyOptions
   readonly knownFailures: readonly KnownFailure[]
   /** Names of drills; empty is none. */
   readonly drills: readonly string[]
+  /** The node or pod that drills power off. */
+  readonly victim?: string | undefined
   /** Whether the cluster has just been restored. Later on, only an isolated cluster still matches its backup. */
   readonly restored?: boolean | undefined
   /** Seconds. */
@@ -103,12 +100,8 @@ export async function verifyWith(
     })),
     ...left.map(({ check, skipped }) => toSkipped(check, skipped)),
   ]
-  for (const drill of await selectDrills(drillsOf(options, nodes.servers.length)))
-    findings.push({
-      startedAfter: (context.clock.now() - startedAt) / 1000,
-      ...(await runDrill(context, drill, { findings, nodes }, options)),
-    })
-  return reportOf(context, nodes, findings, startedAt)
+  const drilled = await runDrills(context, { checked: findings, nodes, startedAt }, options)
+  return reportOf(context, nodes, [...findings, ...drilled], startedAt)
 }
 
 function toCheckFinding(
@@ -155,37 +148,34 @@ export function reportOf(
   return withStandIns(report, context.standIns?.() ?? [])
 }
 
-async function runDrill(
+/** Runs the selected drills one at a time, until one fails. */
+async function runDrills(
   context: CheckContext,
-  drill: Drill,
-  { findings, nodes }: { findings: readonly Finding[]; nodes: ClusterNodes },
-  { longestWriteGap, traffic }: VerifyOptions,
-): Promise<Finding> {
-  const startedAt = context.clock.now()
-  let application: Application | undefined
-  const verdict = notStarted(findings, nodes) ?? (await run())
-  const servers =
-    verdict.traffic && traffic?.probe ? (await context.nodes()).servers.map(({ name }) => name) : []
-  return measuredFinding(context, { ...drill, verdict, startedAt }, traffic, (measured) =>
-    withAftermath(evaluateApplication(measured, { application, servers })),
-  )
-
-  async function run(): Promise<Verdict> {
-    try {
-      // A drill chooses its machines by the state of the cluster, which another run's drill would distort.
-      await awaitOtherDrill(context)
-      await waitForStartingServers(context)
-      const probing = { ...context, probe: traffic?.probe, longestProbeGap: traffic?.limits.probeGap }
-      application = await observeApplication(probing)
-      return await drill.run({ ...probing, application }, longestWriteGap)
-    } catch (error) {
-      context.signal.throwIfAborted()
-      return (
-        failIfUnanswered(error) ??
-        fail('could-not-run', `could not run: ${firstLineOf(error)}`, hintOf(error) ?? 'Read the log above.')
-      )
-    }
+  {
+    checked,
+    nodes,
+    startedAt: since,
+  }: { checked: readonly Finding[]; nodes: ClusterNodes; startedAt: number },
+  options: VerifyOptions,
+): Promise<Finding[]> {
+  const drills = await selectDrills(drillsOf(options, nodes.servers.length))
+  const findings: Finding[] = []
+  let victim: string | undefined
+  // Looked up once, because the first drill may move the pod.
+  const findOnce = async () =>
+    (victim ??= options.victim && (await findVictim(context, options.victim, drills)))
+  for (const drill of drills) {
+    const startedAt = context.clock.now()
+    const survived = findings.flatMap(({ application, losses = [] }) =>
+      application === 'survived' ? losses.flatMap((loss) => loss.nodes) : [],
+    )
+    const verdict =
+      notStarted([...checked, ...findings], nodes) ??
+      (await runDrill(context, drill, { ...options, findVictim: findOnce, survived }))
+    const finding = await measuredFinding(context, { ...drill, verdict, startedAt }, options.traffic)
+    findings.push({ startedAfter: (startedAt - since) / 1000, ...finding })
   }
+  return findings
 }
 
 /** The finding of a drill or a change, with what users have noticed meanwhile. Writes the raw log of its requests. */
@@ -193,11 +183,9 @@ export async function measuredFinding(
   { clock, log }: CheckContext,
   { verdict, startedAt, ...drill }: Pick<Drill, 'name' | 'claim'> & { verdict: Verdict; startedAt: number },
   options: TrafficOptions | undefined,
-  conclude = (measured: Verdict) => measured,
 ): Promise<Finding> {
   const { traffic } = verdict
-  const evaluated = traffic ? conclude(evaluateTraffic(verdict, traffic, options?.limits ?? {})) : verdict
-  const finding = toFinding('drill', drill, evaluated, (clock.now() - startedAt) / 1000)
+  const finding = toFinding('drill', drill, verdict, (clock.now() - startedAt) / 1000)
   if (!traffic || !options) return finding
   const requestLog = join(options.directory, `${drill.name}.csv`)
   const fault = await writeText(requestLog, trafficCsv(traffic))
@@ -256,12 +244,17 @@ function toFinding(
     ...(unreached && { unreached: unreached.map((one) => ({ ...one, why: redactSecrets(one.why) })) }),
     ...(verdict.paths && { paths: verdict.paths }),
     ...(verdict.untested?.length && { untested: verdict.untested.map(redactSecrets) }),
-    ...(verdict.application && { application: verdict.application }),
-    ...(verdict.parts && { parts: verdict.parts, notTested: verdict.bystanders }),
+    ...applicationFields(verdict),
     ...(requests && { requests }),
     ...(events && { events: events.map((event) => ({ ...event, what: redactSecrets(event.what) })) }),
   }
 }
+
+const applicationFields = ({ application, losses, parts, bystanders }: Verdict) => ({
+  ...(application && { application }),
+  ...(losses && { losses }),
+  ...(parts && { parts, notTested: bystanders }),
+})
 
 /**
  * Runs checks like `runChecks`. The drill of another run makes some of them fail: with `on-busy: wait` these run again after it, and otherwise

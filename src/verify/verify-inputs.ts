@@ -1,7 +1,7 @@
 import { dirname, join } from 'node:path'
 import * as z from 'zod'
 import type { InputError } from '../decisions/settings/settings.ts'
-import { choice, durationOrNone, list } from '../decisions/values/values.ts'
+import { choice, durationOrNone, list, text } from '../decisions/values/values.ts'
 import { compact } from '../runtime/compact.ts'
 import { step } from '../runtime/next-step.ts'
 import { CHECK_NAMES } from './checks/all-checks.ts'
@@ -10,7 +10,7 @@ import { CONFORMANCE_RUNS } from './checks/test-runs/conformance-modes.ts'
 import { CONNECTIVITY_TEST_RUNS } from './checks/test-runs/connectivity-test-modes.ts'
 import { knownFailures } from './checks/verdict/known-failures.ts'
 import { PROFILES, skippedChecks } from './checks/verdict/select-checks.ts'
-import { DRILL_NAMES, NEEDS_PEERS } from './drills/all-drills.ts'
+import { DRILL_NAMES, NEEDS_PEERS, TAKES_VICTIM } from './drills/all-drills.ts'
 import { reportFile } from './report/report-file.ts'
 import { trafficInputs, trafficOptions, WRITE_GAP_SECONDS } from './traffic-inputs.ts'
 import type { VerifyOptions } from './verify-cluster.ts'
@@ -68,6 +68,15 @@ export const verifyInputs = {
     .describe(
       `Failures to cause and measure once all checks pass: \`none\`, or any of ${DRILL_NAMES.join(', ')}.`,
     ),
+  victim: text(
+    /^([a-z0-9-]{1,63}\/)?[a-z0-9][a-z0-9.-]{0,252}$/,
+    'must be one node or pod, such as server-2 or shop/db-0',
+  )
+    .optional()
+    .meta({ valueName: 'NAME' })
+    .describe(
+      'The only node that a drill powers off: its name, or a pod on it as NAMESPACE/NAME. Default: the drill chooses, and with `probe` goes on to each node that holds a stateful pod.',
+    ),
   'settle-time': durationOrNone
     .prefault('60s')
     .describe(
@@ -115,6 +124,12 @@ export const verifyFaults = (
         message: `${drill} needs at least 3 servers, and this cluster has one`,
       }),
     ),
+    given.victim !== undefined &&
+      given.profile !== 'full' &&
+      !given.drills?.some((drill) => TAKES_VICTIM.includes(drill)) && {
+        input: 'victim',
+        message: `needs one of these drills: ${TAKES_VICTIM.join(', ')}`,
+      },
     ...SUITES.filter((suite) => given[suite] && given.checks?.includes(`!${suite}`)).map((suite) => ({
       input: suite,
       message: `checks excludes ${suite}. Remove one of the two`,
@@ -154,6 +169,7 @@ export function verifyOptions(
     skipChecks: given['skip-checks'],
     knownFailures: given['known-failures'],
     drills: given.drills,
+    victim: given.victim,
     settleTime: given['settle-time'],
     longestWriteGap: given['longest-write-gap'] ?? WRITE_GAP_SECONDS,
     conformance: { mode: given.conformance ?? 'smoke', directory: join(dirname(report), 'conformance') },

@@ -14,6 +14,7 @@ import {
 } from './look-up.ts'
 import { evaluatePolicies, isOfRke2, isolating, OWN_NAMESPACE } from './network-policies.ts'
 import type { Pod, Service, Snapshot } from './snapshot.ts'
+import { isStateful } from './stateful.ts'
 
 /** A Deployment, or another owner of pods, that a request needs. */
 export interface Part {
@@ -23,6 +24,7 @@ export interface Part {
   readonly foundBy: 'probe' | 'connection' | 'configuration'
   /** The node of all its pods, unless another owner behind the same Service stands in for it elsewhere. */
   readonly onlyNode: string | undefined
+  readonly isStateful: boolean
   /** The nodes of the pods that are in use, such as a database's primary. */
   readonly usedNodes: readonly string[]
   /** Those that are ready. */
@@ -86,6 +88,7 @@ export function findApplication(
       owner,
       foundBy: front.some((pod) => ownerOf(pod) === owner) ? 'probe' : evidence,
       onlyNode: ways.some(({ pods }) => onlyNodeOf(pods)) ? onlyNodeOf(ready) : undefined,
+      isStateful: ready.some(isStateful),
       usedNodes: ways.flatMap(({ node, pods }) => node ?? nodesOf(pods)),
       pods: ready.flatMap(({ replicas }) => replicas.map(({ name, node }) => ({ name, node }))),
       pinnedClaim: ready.length === 1 ? pinnedClaimOf(snapshot, ready) : undefined,
@@ -190,7 +193,7 @@ function describeBlock(snapshot: Snapshot, [pod]: readonly Pod[]): string {
   const names = listNames(policies.map(titleOf))
   const next = policies.some(isOfRke2)
     ? OWN_NAMESPACE
-    : 'Allow its port without from, or probe it through an Ingress.'
+    : 'Allow its port without from, or probe it through an Ingress: set probe to http://HOST/PATH of its rule, or on the runner to http://localhost:8080/PATH with expose: 8080:80.'
   return `Probes come from nodes, and ${names} restricts who reaches ${ownerOf(pod)}. ${next}`
 }
 

@@ -103,13 +103,16 @@ async function verifyOwn(
 }
 
 const DRILL_SECONDS = 600
+/** With a probe, a drill may lose several nodes: usually one for each of a database's three replicas. */
+const USUAL_LOSSES = 3
 
 /** A role that verifies may not move the expiry. @throws UserError if the cluster would expire while a machine is powered off, or during a long suite */
 async function assertTimeLeft({ clock, nodes, spec }: Context, options: VerifyOptions): Promise<void> {
   const all = allNodes(await nodes()).filter((node) => sourceOf(node).hasTimers)
+  const losses = options.traffic?.probe && !options.victim ? USUAL_LOSSES : 1
   const seconds =
     suiteSeconds(options) +
-    (hasDrills(options) || all.some(({ underDrill }) => underDrill) ? DRILL_SECONDS : 0)
+    (hasDrills(options) || all.some(({ underDrill }) => underDrill) ? losses * DRILL_SECONDS : 0)
   const first = all.find(({ expiresAt }) => seconds && expiresAt < timeFrom(clock.now(), seconds))
   if (first)
     throw new UserError(

@@ -27,6 +27,9 @@ export const NEEDS_PEERS = [
   'lose-quorum',
 ]
 
+/** These drills can power off the node that `victim` names. */
+export const TAKES_VICTIM = ['lose-one-server', 'lose-leader', 'lose-agent', 'lose-zone']
+
 /**
  * `profile: full` adds every drill that a cluster with so many servers can have, except `lose-quorum`: the API is down during it, so it has
  * to be selected by name.

@@ -18,22 +18,24 @@ interface ApplicationDrillSetup {
   readonly application: Application | undefined
   /** The names of all servers. */
   readonly servers: readonly string[]
+  /** The nodes of all losses that the drill has tried. */
+  readonly lost: readonly string[]
 }
 
 /** Adds to the verdict of a drill with `probe` which pods were lost, how requests fared, and whether the application is at fault. */
 export function evaluateApplication(
   verdict: Verdict,
-  { application, servers }: ApplicationDrillSetup,
+  { application, servers, lost }: ApplicationDrillSetup,
 ): Verdict {
   const { traffic } = verdict
   if (!traffic?.absence || !logsOf(traffic, 'probe').length) return verdict
   const { absence } = traffic
-  const outage = outageOf(traffic, absence)
+  const outage = measureOutage(traffic, absence)
   const weak = application ? weakPointsOf(application) : []
-  const story = [...describeHits(application, absence.nodes), outage.text]
+  const story = [...describeHits(application, absence.nodes, lost), outage.text]
   const all: Verdict = {
     ...verdict,
-    ...(application && listParts(application, absence.nodes)),
+    ...(application && listParts(application, lost)),
     evidence: [
       ...weak.map(({ what }) => `single point of failure: ${what}`),
       ...describeUnread(application),
@@ -51,12 +53,12 @@ export function evaluateApplication(
     )
     return { ...all, ...blame(verdict, causes, suspects, { story, ...outage }), application: 'failed' }
   }
-  if (!application?.parts.some((part) => podsOn(part, absence.nodes).length)) {
-    const [what, remedy] = describeMiss(application, absence, servers)
+  if (!application?.parts.some((part) => podsOn(part, lost).length)) {
+    const [what, remedy] = describeMiss(application, lost, servers)
     return { ...all, ...warn('no-pod-hit', what, remedy), facts: [verdict.detail], application: 'untested' }
   }
-  const facts = [...story, ...describeLimits(application), verdict.detail]
-  const loss = `the loss of ${listNames(absence.nodes, 3)}`
+  const facts = [...story, ...describeLimits(application, lost), verdict.detail]
+  const loss = describeLosses(lost, absence)
   return withWarning(
     outage.hasEnded
       ? { ...all, facts, detail: `your application survived ${loss}`, application: 'survived' }
@@ -69,22 +71,30 @@ export function evaluateApplication(
   )
 }
 
+const describeLosses = (lost: readonly string[], { nodes }: Absence) =>
+  `the loss of ${listNames(lost, 5)}${lost.length > nodes.length ? ', one after the other' : ''}`
+
 const listParts = ({ parts, others }: Application, nodes: readonly string[]) => ({
-  parts: parts.map(({ owner, foundBy, onlyNode, pods }) => ({
+  parts: parts.map(({ owner, foundBy, onlyNode, isStateful, pods }) => ({
     name: owner,
     foundBy,
     singleNode: onlyNode !== undefined,
+    ...(isStateful && { stateful: true }),
     pods: pods.map((pod) => ({ ...pod, lost: nodes.includes(pod.node) })),
   })),
   bystanders: others.map(({ owner, node }) => ({ name: owner, node })),
 })
 
-function describeHits(application: Application | undefined, nodes: readonly string[]): string[] {
+function describeHits(
+  application: Application | undefined,
+  nodes: readonly string[],
+  tried: readonly string[],
+): string[] {
   const parts = (application?.parts ?? []).map((part) => ({ ...part, count: podsOn(part, nodes).length }))
   const lost = parts.flatMap(({ owner, pods, count }) =>
     count ? `${count} of ${pluralize(pods.length, 'pod')} of ${owner}` : [],
   )
-  const spared = parts.flatMap(({ owner, count }) => (count ? [] : owner))
+  const spared = parts.flatMap((part) => (podsOn(part, tried).length ? [] : part.owner))
   return [...sentenceOf('Lost', lost.join(', ')), ...sentenceOf('Not hit', spared.join(', '))]
 }
 
@@ -95,7 +105,15 @@ const describeUnread = (application: Application | undefined) =>
 
 const sentenceOf = (label: string, list: string) => (list ? [`${label}: ${list}`] : [])
 
-const describeLimits = ({ others, unobserved, links }: Application) => [
+const describeLimits = ({ parts, others, unobserved, links }: Application, lost: readonly string[]) => [
+  ...sentenceOf(
+    'Stateful pods that this drill did not lose',
+    listNames(
+      parts.flatMap(({ isStateful, pods }) =>
+        pods.flatMap(({ name, node }) => (isStateful && !lost.includes(node) ? `${name} on ${node}` : [])),
+      ),
+    ),
+  ),
   ...sentenceOf('On one node, and not tested', listNames(others.map(({ owner }) => owner))),
   ...sentenceOf(
     'Followed by configuration, as connections were not all seen',
@@ -144,7 +162,7 @@ const UNTIL_NOTICED =
 
 function describeMiss(
   application: Application | undefined,
-  { nodes }: Absence,
+  nodes: readonly string[],
   servers: readonly string[],
 ): [string, string] {
   if (!application)
@@ -161,7 +179,8 @@ function describeMiss(
     : [what, `To test it, set ${settingOf('drills', 'lose-agent')}, which needs two agents without taints.`]
 }
 
-function outageOf(traffic: Traffic, { nodes, from, until }: Absence) {
+/** How the requests to the application fared while these nodes were away. */
+export function measureOutage(traffic: Traffic, { nodes, from, until }: Absence) {
   const probes = logsOf(traffic, 'probe').flatMap(({ requests }) => requests)
   const failed = probes.filter(({ outcome, at }) => outcome === 'no' && at >= from)
   const hasEnded = !failed.some(({ at }) => at > until - LAST_MS && at <= until)

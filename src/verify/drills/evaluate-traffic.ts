@@ -1,7 +1,14 @@
 import { pluralize } from '../../runtime/pluralize.ts'
 import { type Figure, fail, type Verdict } from '../checks/verdict/check.ts'
 import { formatFigure } from '../report/conclusion.ts'
-import { gapsOf, logsOf, longestOutage, type Request, type Traffic } from '../report/traffic.ts'
+import {
+  gapsOf,
+  logsOf,
+  longestOutage,
+  longestPartialOutage,
+  type Request,
+  type Traffic,
+} from '../report/traffic.ts'
 
 /** Limits on what users may notice; times in ms. A value without a limit is only measured. */
 export type TrafficLimits = {
@@ -9,6 +16,7 @@ export type TrafficLimits = {
     | 'writeGap'
     | 'writeLatency'
     | 'probeGap'
+    | 'partialOutage'
     | 'probeLatency'
     | 'failedProbes'
     | 'serverOutage']?: number | undefined
@@ -20,7 +28,12 @@ export type TrafficLimits = {
 interface Measurement extends Figure {
   readonly limit?: number | undefined
   readonly remedy?: string
+  /** How to change a limit that has no input of its own. */
+  readonly raisedBy?: string
 }
+
+/** The usual 50 s of node-monitor-grace-period, after another server has taken over etcd and the controllers, with some reserve. */
+export const NOTICE_MS = 90_000
 
 const LOST =
   'etcd went back to an earlier state, or somebody changed a ConfigMap rke2-action-drill… in kube-system. Check your own recent changes, and read the etcd log of each server.'
@@ -48,7 +61,10 @@ export function evaluateTraffic(verdict: Verdict, traffic: Traffic, limits: Traf
   const added = measured.filter(({ name }) => !figures.some((figure) => figure.name === name))
   const all = {
     ...verdict,
-    figures: [...figures, ...added.map(({ limit: _, remedy: _remedy, ...figure }) => figure)],
+    figures: [
+      ...figures,
+      ...added.map(({ limit: _, remedy: _remedy, raisedBy: _raisedBy, ...figure }) => figure),
+    ],
     evidence: [...evidence, ...evidenceOf(traffic), ...unknown],
   }
   const found = exceeded.map(describeExcess)
@@ -75,8 +91,8 @@ export function describeWrites(traffic: Traffic): string {
   return `${no} of ${pluralize(ok + no, 'write')} failed (${percent} %), longest gap ${longest}`
 }
 
-const describeExcess = ({ limit = 0, ...figure }: Measurement) =>
-  `${figure.name}: ${formatFigure(figure)}, above the limit of ${formatFigure({ name: figure.name, unit: figure.unit, value: limit })}`
+const describeExcess = ({ limit = 0, raisedBy, ...figure }: Measurement) =>
+  `${figure.name}: ${formatFigure(figure)}, above the limit of ${formatFigure({ name: figure.name, unit: figure.unit, value: limit })}${raisedBy ? `, which rises with ${raisedBy}` : ''}`
 
 function measureWrites(
   traffic: Traffic,
@@ -116,12 +132,29 @@ function measureProbes(traffic: Traffic, limits: TrafficLimits): Measurement[] {
   const { ok, no, gap, slowest } = summarize(traffic, 'probe')
   if (!ok && !no) return []
   const remedy = APPLICATION
+  const partial = Math.max(...logsOf(traffic, 'probe').map(longestPartialOutage))
+  // A total outage is reported once.
+  const partialLimit = gap > (limits.probeGap ?? Infinity) ? undefined : limitPartialOutage(traffic, limits)
   return [
     { name: 'longest probe gap', value: gap, unit: 'ms', limit: limits.probeGap, remedy },
+    {
+      name: 'longest partial outage',
+      value: partial,
+      unit: 'ms',
+      limit: partialLimit,
+      remedy,
+      raisedBy: 'longest-probe-gap',
+    },
     { name: 'probes answered', value: ok, unit: 'count' },
     { name: 'probes failed', value: no, unit: 'count', of: ok + no, limit: limits.failedProbes, remedy },
     { name: 'slowest 1 % of probes', value: slowest, unit: 'ms', limit: limits.probeLatency, remedy },
   ]
+}
+
+/** Until Kubernetes notices a lost node, Services send requests to its pods. No application can prevent that. */
+function limitPartialOutage({ absence }: Traffic, { partialOutage }: TrafficLimits): number | undefined {
+  if (partialOutage === undefined || absence?.isNoticed === false) return undefined
+  return Math.max(NOTICE_MS, absence?.noticeMs ?? 0) + partialOutage
 }
 
 function summarize(traffic: Traffic, kind: Request['kind']) {

@@ -3,6 +3,7 @@ import type { ClusterNode } from '../../decisions/state/nodes.ts'
 import { type Application, findApplication } from '../../decisions/workloads/application.ts'
 import { isActive, SYSTEM } from '../../decisions/workloads/look-up.ts'
 import type { Snapshot } from '../../decisions/workloads/snapshot.ts'
+import { findStatefulWorkloads, type StatefulWorkload } from '../../decisions/workloads/stateful.ts'
 import { defineScript, pythonProgram } from '../../platform/nodes/define-script.ts'
 import { readLinks } from '../../platform/nodes/read-links.ts'
 import { readWorkloads } from '../../platform/nodes/read-workloads.ts'
@@ -20,19 +21,30 @@ import awaitParts from './scripts/await-parts.py'
 
 const QUERY = { logsOf: [], maxLines: 0, maxPacked: 0, withinSeconds: 30, withTraffic: false }
 
+export const readPods = (
+  { runner, signal }: CheckContext,
+  servers: readonly ClusterNode[],
+): Promise<Snapshot> => readWorkloads(runner, servers, QUERY, signal)
+
+/** What a drill with `probe` can hit. */
+export interface Workloads {
+  /** Undefined if the pods behind the URL are unknown. */
+  readonly application: Application | undefined
+  readonly stateful: readonly StatefulWorkload[]
+}
+
 /**
  * Finds the pods behind `probe`, requests it, and follows the connections that they have meanwhile.
- * @returns undefined if the pods are unknown
  * @throws UserError if the application does not answer, or another run has begun a drill
  */
-export async function observeApplication(context: CheckContext): Promise<Application | undefined> {
+export async function observeWorkloads(context: CheckContext): Promise<Workloads> {
   const { probe, runner, signal, log } = context
-  if (!probe) return undefined
+  if (!probe) return { application: undefined, stateful: [] }
   const address = await addressOf(context, probe)
   const servers = (await context.nodes()).servers.filter(({ state }) => state === 'running').slice(0, 1)
   const first = await awaitReady(context, servers, (snapshot) => findApplication(snapshot, address))
   const front = first && findApplication(first, address)
-  if (!front) return undefined
+  if (!front) return { application: undefined, stateful: first ? findStatefulWorkloads(first) : [] }
   // A node has one probe, so this one would end that of a drill which has begun during the wait.
   await awaitOtherDrill(context)
   await startProbes({ ...context, application: front }, probe, servers, true)
@@ -42,9 +54,10 @@ export async function observeApplication(context: CheckContext): Promise<Applica
   const find = (snapshot: Snapshot) => findApplication(snapshot, address, links)
   // A pod that was still starting may be a part, and may have had no address yet.
   const isStale = first.pods.some((pod) => pod.namespace !== SYSTEM && isActive(pod) && !pod.ready)
-  const application = find((isStale && (await awaitReady(context, servers, find))) || first)
+  const latest = (isStale && (await awaitReady(context, servers, find))) || first
+  const application = find(latest)
   if (application) log.info(`your application: ${application.parts.map(({ owner }) => owner).join(', ')}`)
-  return application
+  return { application, stateful: findStatefulWorkloads(latest) }
 }
 
 /** The workloads once the application's pods are ready, or at the deadline. Undefined after an error. */
@@ -60,7 +73,7 @@ const awaitReady = (
     next: '',
     probe: async (secondsLeft): Promise<Probe<Snapshot | undefined>> => {
       try {
-        const snapshot = await readWorkloads(context.runner, servers, QUERY, context.signal)
+        const snapshot = await readPods(context, servers)
         return find(snapshot)?.isReady === false && secondsLeft
           ? { notYet: 'not all are ready' }
           : { done: snapshot }
@@ -81,24 +94,25 @@ export const partsScript = (counts: Record<string, number>, withinSeconds: numbe
     answer: z.object({ missing: z.array(z.string()) }),
   })
 
-/** Waits until each part has as many ready pods as before the drill. The deadline is no error. */
-export async function awaitApplication(
+/** Waits until each workload has as many ready pods as before. @returns those that don't at the deadline, as text */
+export async function awaitReadyPods(
   context: CheckContext,
-  server: ClusterNode,
+  servers: readonly ClusterNode[],
+  workloads: readonly { owner: string; pods: readonly unknown[] }[],
   withinSeconds: number,
-): Promise<void> {
-  if (!context.application) return
-  const counts = Object.fromEntries(context.application.parts.map(({ owner, pods }) => [owner, pods.length]))
-  await waitFor({
+): Promise<string> {
+  if (!workloads.length) return ''
+  const counts = Object.fromEntries(workloads.map(({ owner, pods }) => [owner, pods.length]))
+  return await waitFor({
     ...context,
     what: 'the pods of your application',
     withinSeconds,
     next: '',
-    probe: async (secondsLeft): Promise<Probe<true>> => {
+    probe: async (secondsLeft): Promise<Probe<string>> => {
       const script = partsScript(counts, Math.min(15, Math.ceil(secondsLeft)))
-      const [result] = answers(await queryNodes(context, script, [server]))
+      const [result] = answers(await queryNodes(context, script, servers))
       const missing = result ? listNames(result.answer.missing) : 'no answer'
-      return missing && secondsLeft ? { notYet: missing } : { done: true }
+      return missing && secondsLeft ? { notYet: missing } : { done: missing }
     },
   })
 }

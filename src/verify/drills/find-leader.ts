@@ -23,17 +23,20 @@ export async function findLeader(
   )
 }
 
-/** Of these nodes, the one whose loss tests the probed application most. Without one, `usual`. */
+/** Of these nodes, the context's victim, or the one whose loss tests the probed application most. Without either, `usual`. */
 export const aimAt = (
-  { application }: CheckContext,
+  { application, victim }: CheckContext,
   usual: ClusterNode,
   others: readonly ClusterNode[],
-): ClusterNode => chooseVictim(application, [usual, ...others], ({ name }) => [name]) ?? usual
+): ClusterNode =>
+  others.find(({ name }) => name === victim) ??
+  chooseVictim(application, [usual, ...others], ({ name }) => [name]) ??
+  usual
 
 /** Lets another server lead etcd. @throws UserError if it does not take over */
 export async function moveLeader(context: CheckContext, leader: ClusterNode, to: ClusterNode): Promise<void> {
   if (to === leader) return
-  context.log.info(`so that the drill hits your application, ${to.name} becomes the etcd leader`)
+  context.log.info(`for this drill, ${to.name} becomes the etcd leader`)
   const answer = await queryAnyNode(context, handOverLeadership([to.privateIp]), [leader])
   if (nodeOfMember(answer.leader) !== to.name)
     throw new UserError(`${nodeOfMember(answer.leader)} became the etcd leader instead of ${to.name}`, {

@@ -11,13 +11,14 @@ import { requestEvidence, requestFigures } from './evaluate-loss.ts'
 import { secondsFigure } from './expected-figures.ts'
 import { skipIfNoPowerControl, whilePoweredOff } from './lose-machines.ts'
 import { runSafely } from './run-safely.ts'
-import { waitForRecovery } from './wait-for-recovery.ts'
+import { waitForPowerOff, waitForRecovery } from './wait-for-recovery.ts'
 import type { Writing } from './while-writing.ts'
 import type { Writes } from './writer-scripts.ts'
 
 export const loseAgent: Drill = {
   name: 'lose-agent',
   claim: 'When an agent loses power, its pods move to another agent, and the API is unaffected.',
+  candidates: ({ agents }) => agents.filter(({ state }) => state === 'running'),
   run: lose,
 }
 
@@ -29,6 +30,8 @@ const MOVE_SECONDS = 180
 /** The measurements of the drill. Fields are missing if it ended earlier. */
 interface PodMove {
   victim?: ClusterNode
+  /** The victim was given, and the test pod was placed elsewhere, as it is if the victim has a taint. */
+  isPodElsewhere?: boolean
   /** Seconds from the power loss. */
   noticedSeconds?: number
   movedSeconds?: number
@@ -59,8 +62,10 @@ async function measure(
   writing: Writing,
   move: PodMove,
 ): Promise<void> {
-  const preferred = context.application && chooseVictim(context.application, agents, ({ name }) => [name])
-  const placePod = (victim: string) => queryAnyNode(context, drillPod(victim, preferred?.name), [writer])
+  const preferred =
+    context.victim ??
+    (context.application && chooseVictim(context.application, agents, ({ name }) => [name])?.name)
+  const placePod = (victim: string) => queryAnyNode(context, drillPod(victim, preferred), [writer])
   const { node } = await waitFor({
     ...context,
     what: 'a pod on an agent',
@@ -71,11 +76,14 @@ async function measure(
       return placed.node ? { done: placed } : { notYet: 'the pod is not ready' }
     },
   })
-  const victim = agents.find(({ name }) => name === node)
+  const victim = agents.find(({ name }) => name === (context.victim ?? node))
   if (!victim) throw new Error(`the pod runs on ${node}, which is not an agent in this cluster`)
   move.victim = victim
+  move.isPodElsewhere = victim.name !== node
   const target = { name: victim.name, what: 'an agent', machines: [victim] }
-  await whilePoweredOff(context, target, writing, () => watch(context, placePod, writing, move))
+  await whilePoweredOff(context, target, writing, async () => {
+    await (move.isPodElsewhere ? waitForPowerOff(context, [victim]) : watch(context, placePod, writing, move))
+  })
   move.restoredSeconds = await waitForRecovery(context)
   writing.note(`${victim.name} is back`, nodesAre('joined', [victim]))
   move.writes = await writing.read()
@@ -111,7 +119,7 @@ async function watch(
 }
 
 function judge(
-  { victim, noticedSeconds, movedSeconds, to, restoredSeconds, writes }: PodMove,
+  { victim, isPodElsewhere, noticedSeconds, movedSeconds, to, restoredSeconds, writes }: PodMove,
   error: string | undefined,
   longestWriteGap: number,
 ): Verdict {
@@ -132,7 +140,7 @@ function judge(
       'No machine was powered off.',
       more,
     )
-  if (movedSeconds === undefined)
+  if (movedSeconds === undefined && !isPodElsewhere)
     return fail(
       'pod-not-moved',
       `the pod of ${name} was not started on another agent: ${error ?? 'unknown reason'}`,
@@ -151,6 +159,11 @@ function judge(
       'write-gap',
       `the API accepted no writes for ${(writes.longestGapMs / 1000).toFixed(1)} s, although only an agent was lost`,
       'See the api and disk checks.',
+      more,
+    )
+  if (movedSeconds === undefined)
+    return pass(
+      `${name} was powered off, and has rejoined. The test pod ran on another agent, so its move was not measured`,
       more,
     )
   return pass(

@@ -6,6 +6,7 @@ export const loseLeader: Drill = {
   name: 'lose-leader',
   claim:
     'When the etcd leader loses power, the other servers elect a new leader, and writes resume after a short gap.',
+  candidates: ({ servers }) => servers,
   run: (context, longestWriteGap) =>
     loseMachines(context, longestWriteGap, ({ servers }, current) => {
       const leader = aimAt(context, current, servers)

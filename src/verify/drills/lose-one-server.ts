@@ -5,15 +5,15 @@ import { loseMachines } from './lose-machines.ts'
 
 /** This drill tests the worst case, the loss of the leader. */
 export const loseOneServer: Drill = {
+  ...loseLeader,
   name: 'lose-one-server',
   claim:
     'When the etcd leader loses power, writes resume after a short gap, and the server rejoins automatically after a restart.',
-  run: loseLeader.run,
 }
 
 /** Replaces `lose-one-server` in a run that also has `lose-leader`. */
 export const loseFollower: Drill = {
-  name: loseOneServer.name,
+  ...loseOneServer,
   claim:
     'When an etcd follower loses power, writes continue, and the server rejoins automatically after a restart.',
   run: (context, longestWriteGap) =>

@@ -9,6 +9,12 @@ export const loseZone: Drill = {
   name: 'lose-zone',
   claim:
     'When the etcd leader’s whole zone loses power, the other zones keep working, and writes resume after a short gap.',
+  candidates: ({ servers, agents }) => [
+    ...servers,
+    ...agents.filter(
+      ({ zone, state }) => state === 'running' && servers.some((server) => server.zone === zone),
+    ),
+  ],
   run: (context, longestWriteGap) =>
     loseMachines(context, longestWriteGap, ({ servers, agents }, current) => {
       const spread = evaluateZones(servers)
@@ -17,9 +23,11 @@ export const loseZone: Drill = {
       const beside = ({ zone }: ClusterNode) =>
         [...servers, ...agents].filter((node) => node.zone === zone && node.state === 'running')
       const leader =
+        [current, ...servers].find((server) => beside(server).some(({ name }) => name === context.victim)) ??
         chooseVictim(context.application, [current, ...servers], (server) =>
           beside(server).map(({ name }) => name),
-        ) ?? current
+        ) ??
+        current
       const machines = beside(leader)
       return { name: leader.zone, what: machines.map(({ name }) => name).join(', '), machines, leader }
     }),

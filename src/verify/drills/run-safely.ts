@@ -36,8 +36,8 @@ export async function runSafely(
     })
   } catch (error) {
     context.signal.throwIfAborted()
-    const unanswered = failIfUnanswered(error)
-    if (unanswered) return unanswered
+    const refusal = failIfRefused(error)
+    if (refusal) return refusal
     reason = describeError(error)
   }
   if (isStarted) return { ...steps.judge(reason), ...timeline }
@@ -48,10 +48,22 @@ export async function runSafely(
   )
 }
 
-/** Blames the application if the error says that it fails before anything is broken. */
-export const failIfUnanswered = (error: unknown): Verdict | undefined =>
-  error instanceof UserError && error.code === 'probe-unanswered'
-    ? fail('not-started', `not started: ${error.message}`, error.hint ?? '', { application: 'failed' })
+const REFUSALS = [
+  'probe-unanswered',
+  'service-headless',
+  'victim-not-found',
+  'victim-ambiguous',
+  'victim-out-of-reach',
+  'pods-not-back',
+]
+
+/** If the error kept the drill from testing the application, neither the application nor the cluster is known to have failed. */
+export const failIfRefused = (error: unknown): Verdict | undefined =>
+  error instanceof UserError && REFUSALS.includes(error.code)
+    ? fail('not-started', `not started: ${error.message}`, error.hint ?? '', {
+        application: 'untested',
+        undecided: true,
+      })
     : undefined
 
 /** Every drill that stops etcd members begins with a snapshot, on a server that stays up. @throws UserError if it can't be saved */

@@ -8,13 +8,12 @@ import { shorten } from '../../runtime/name-ranges.ts'
 import { type Probe, waitFor } from '../../runtime/wait-for.ts'
 import type { CheckContext } from '../checks/probes/check-context.ts'
 import { answers, queryNodes } from '../checks/probes/query-nodes.ts'
-import { awaitApplication } from './find-application.ts'
+import { QUIET_MS } from '../report/traffic.ts'
+import { awaitReadyPods } from './find-application.ts'
 import { readyNodes, recentProbes } from './probe-scripts.ts'
 
 // node-monitor-grace-period is 50 s, and 300 s with `network: edge`. Before that, another server may have to take over the controller manager.
 const NOTICE_SECONDS = 420
-/** How long all requests must succeed. A request that gets no answer fails after 3 s. */
-const QUIET_MS = 10_000
 /** How long the application gets to serve again, after Kubernetes has noticed. */
 const PATIENCE_MS = 30_000
 const RETURN_SECONDS = 120
@@ -105,5 +104,8 @@ function waitForSystem(context: CheckContext, server: ClusterNode): Promise<true
 
 /** A node is Ready before its pods are. Requests may fail again while they return, so the probes go on until then. */
 export async function waitForPods(context: CheckContext, server: ClusterNode): Promise<void> {
-  await Promise.all([awaitApplication(context, server, RETURN_SECONDS), waitForSystem(context, server)])
+  await Promise.all([
+    awaitReadyPods(context, [server], context.application?.parts ?? [], RETURN_SECONDS),
+    waitForSystem(context, server),
+  ])
 }

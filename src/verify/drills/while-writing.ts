@@ -147,12 +147,14 @@ async function recordTraffic<Result>(
     const [nodes, from] = [away.map(({ name }) => name), writerTime()]
     const result = await work()
     const isNoticed = isLoss && probers.length > 0
+    let noticeMs = 0
     if (isNoticed) {
       await waitForNotice(context, writer, nodes)
+      noticeMs = writerTime() - from
       note(`Kubernetes counts ${nodes.join(' and ')} as lost`)
       await waitForService(context, probers, from + (context.longestProbeGap ?? 0) - writerTime())
     }
-    absence = { nodes, from, until: writerTime(), isNoticed }
+    absence = { nodes, from, until: writerTime(), isNoticed, noticeMs }
     return result
   }
   try {

@@ -6,6 +6,7 @@ export type ReportedPart = NonNullable<Finding['parts']>[number]
 /** A figure's name is its key: `compare-with` matches figures by it too. */
 const OF_PROBE = [
   'longest probe gap',
+  'longest partial outage',
   'probes answered',
   'probes failed',
   'probes failed for',

@@ -46,16 +46,21 @@ function withApplication(report: Report): string {
     drillsWhere('untested'),
     drillsWhere('survived'),
   ]
-  const others = report.findings.filter(({ name }) => !failed.includes(name))
+  const refused = namesOf(
+    report.findings,
+    ({ application, status }) => application === 'untested' && status === 'fail',
+  )
+  const others = report.findings.filter(({ name }) => !failed.includes(name) && !refused.includes(name))
   if (others.some(({ status }) => status === 'fail')) return healthOf(report)
   if (failed.length) return `${PASSED_CHECKS}your application failed: ${failed.join(', ')}`
+  if (refused.length) return `${PASSED_CHECKS}a drill could not run: ${refused.join(', ')}`
   const spared = describeSpared(report)
   if (survived.length)
     return `${healthOf(report)}, and your application survived ${survived.join(', ')}${spared}`
   return `${healthOf(report)}${untested.length ? ', but no drill is known to have hit your application' : spared}`
 }
 
-/** Names the parts on a single node that no drill has hit, or else those behind the URL if none was hit. */
+/** Names the parts on a single node that no drill has hit, or else stateful ones that none has hit everywhere, or else those behind the URL if none was hit. */
 function describeSpared({ findings }: Report): string {
   const parts = findings.flatMap((finding) => finding.parts ?? [])
   const hit = parts.filter(({ pods }) => pods.some(({ lost }) => lost))
@@ -63,6 +68,10 @@ function describeSpared({ findings }: Report): string {
   const single = [...new Set(spared.flatMap(({ name, singleNode }) => (singleNode ? name : [])))]
   const verbs = single.length > 1 ? 'each run on one node and were' : 'runs on one node and was'
   if (single.length) return `, but ${listNames(single)} ${verbs} not hit`
+  const lost = findings.flatMap(({ losses = [] }) => losses.flatMap(({ nodes }) => nodes))
+  const stateful = parts.filter((part) => part.stateful && part.pods.some(({ node }) => !lost.includes(node)))
+  if (hit.length && stateful.length)
+    return `, but not every pod of ${listNames(stateful.map(({ name }) => name))} was lost`
   const frontOf = (some: typeof parts) =>
     listNames(some.flatMap(({ name, foundBy }) => (foundBy === 'probe' ? name : [])))
   return hit.length && !frontOf(hit) ? `, but ${frontOf(spared)} lost no pod` : ''

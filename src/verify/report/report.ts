@@ -58,6 +58,7 @@ const part = z.object({
     .enum(['probe', 'connection', 'configuration'])
     .describe('It gets the requests, another part connects to it, or another part only names it.'),
   singleNode: z.boolean().describe('The loss of one node takes it down.'),
+  stateful: z.boolean().optional().describe('It is a StatefulSet, or has persistent volumes.'),
   pods: z
     .array(
       z.object({
@@ -67,6 +68,12 @@ const part = z.object({
       }),
     )
     .describe('Its ready pods before the drill.'),
+})
+
+const loss = z.object({
+  nodes: z.array(z.string()).describe('The nodes that were away at the same time.'),
+  passed: z.boolean().describe('The cluster and the application stayed within the limits.'),
+  outageSeconds: z.number().describe('How long requests to `probe` failed.'),
 })
 
 const suspects = z.array(
@@ -134,6 +141,7 @@ const finding = z.object({
     .enum(['survived', 'failed', 'untested'])
     .optional()
     .describe('For a drill with `probe`. With `failed`, the cluster is not at fault.'),
+  losses: z.array(loss).optional().describe('For a drill with `probe`: each loss that it tried, in order.'),
   parts: z.array(part).optional().describe('The workloads behind `probe`.'),
   notTested: z
     .array(z.object({ name: workload, node }))

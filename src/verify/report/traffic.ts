@@ -36,6 +36,8 @@ export interface Absence {
   readonly until: number
   /** Whether they stayed away until Kubernetes had noticed, and the application had its chance to serve without them. */
   readonly isNoticed: boolean
+  /** How long Kubernetes took to notice, at most. */
+  readonly noticeMs?: number
   /** What of kube-system was not ready at the end of the drill. */
   readonly starting?: readonly string[]
 }
@@ -96,6 +98,20 @@ function restAfter({ kind, outcome, at }: Request, next: Request | undefined): n
 export function longestOutage(log: RequestLog): number {
   const failures = log.requests.filter(({ outcome }) => outcome === 'no')
   return gapsOf(log).find(({ from, ms }) => failures.some(({ at }) => at >= from && at <= from + ms))?.ms ?? 0
+}
+
+/** An outage is over once no request has failed for this long. A request that gets no answer fails after 3 s. */
+export const QUIET_MS = 10_000
+
+/** The longest time in ms for which requests kept failing, even if others succeeded in between. */
+export function longestPartialOutage({ requests }: RequestLog): number {
+  let [began, last, longest] = [0, -Infinity, 0]
+  for (const { at, ms } of requests.filter(({ outcome }) => outcome === 'no')) {
+    if (at - last >= QUIET_MS) began = at - ms
+    last = at
+    longest = Math.max(longest, at - began)
+  }
+  return longest
 }
 
 const TITLES = {

@@ -23,8 +23,17 @@ const NOTICE_MS = 50_000
 const { servers, agents } = aCluster(3, 3)
 const NO_QUORUM = { 'drill-view': () => ({ kubectl: 'refused', containers: 9, end: true }) }
 
+/** Whether a request fails, by the ms since the power was cut, and the nodes that are away. */
+type Failing = (ms: number, away: string[]) => boolean
+
 /** Runs a drill on a cluster whose Deployment shop/web has a pod on each of these nodes. Its Service uses lost pods for 50 s. */
-async function drill(nodes: string[], inputs = {}, answers = {}, arrange?: (shop: Shop) => unknown) {
+async function drill(
+  nodes: string[],
+  inputs = {},
+  answers = {},
+  arrange?: (shop: Shop) => unknown,
+  alsoFails?: Failing,
+) {
   const shop = aShop(nodes.map((node) => `pr-42-${node}`))
   arrange?.(shop)
   const { input, links } = shop
@@ -33,15 +42,18 @@ async function drill(nodes: string[], inputs = {}, answers = {}, arrange?: (shop
   const seen = {
     leader: servers[0],
     lost: [] as string[],
+    /** The nodes of the latest loss. */
+    away: [] as string[],
     cutAt: Infinity,
     backAt: Infinity,
     scripts: [] as string[],
   }
   const failsAt = (time: number, request: number) => {
     const isAway = time >= seen.cutAt && time < seen.backAt
-    if (isAway && seen.lost.includes(database)) return true
-    const usable = replicas.filter(({ node }) => time < seen.cutAt + NOTICE_MS || !seen.lost.includes(node))
-    return isAway && (!usable.length || seen.lost.includes(usable[request % usable.length].node))
+    if (time >= seen.cutAt && alsoFails?.(time - seen.cutAt, isAway ? seen.away : [])) return true
+    if (isAway && seen.away.includes(database)) return true
+    const usable = replicas.filter(({ node }) => time < seen.cutAt + NOTICE_MS || !seen.away.includes(node))
+    return isAway && (!usable.length || seen.away.includes(usable[request % usable.length].node))
   }
   const probes = () =>
     Array.from({ length: (clock.now() - start) / 100 }, (_, at) => ({
@@ -53,7 +65,10 @@ async function drill(nodes: string[], inputs = {}, answers = {}, arrange?: (shop
     'read-links': () => packedFile(JSON.stringify(links)),
     'await-parts': () => ({ missing: [] }),
     'service-address': () => ({ address: '10.43.0.20', end: true }),
-    'probe-start': () => ({ end: true }),
+    'probe-start': () => {
+      start = Math.round(clock.now())
+      return { end: true }
+    },
     'probe-recent': () => ({
       quietMs: clock.now() - (probes().findLast(({ fails }) => fails)?.at ?? 0),
       end: true,
@@ -76,7 +91,7 @@ async function drill(nodes: string[], inputs = {}, answers = {}, arrange?: (shop
     seen.scripts.push(script.name)
     const answer = own[script.name]?.(script.settings) || healthy(script, node)
     if (script.name !== 'drill-writes') return answer
-    const hasQuorum = seen.lost.filter((name) => name.includes('server')).length < 2 || seen.backAt < Infinity
+    const hasQuorum = seen.away.filter((name) => name.includes('server')).length < 2 || seen.backAt < Infinity
     return {
       ...answer,
       now: Math.round(clock.now()),
@@ -84,11 +99,14 @@ async function drill(nodes: string[], inputs = {}, answers = {}, arrange?: (shop
     }
   })
   const { clock, cutPower, restorePower } = context
-  const start = Math.round(clock.now())
+  let start = Math.round(clock.now())
   const powered = {
     ...context,
     cutPower: (id: string) => {
-      seen.lost.push([...servers, ...agents].find(({ instanceId }) => instanceId === id).name)
+      const { name } = [...servers, ...agents].find(({ instanceId }) => instanceId === id)
+      seen.lost.push(name)
+      seen.away = seen.backAt < Infinity ? [name] : [...seen.away, name]
+      seen.backAt = Infinity
       seen.cutAt = clock.now()
       return cutPower(id)
     },
@@ -107,6 +125,7 @@ async function drill(nodes: string[], inputs = {}, answers = {}, arrange?: (shop
   return {
     ...seen,
     finding,
+    drills: report.findings.filter(({ kind }) => kind === 'drill'),
     headline: headlineOf(report),
     verdict: report.verdict,
     power,
@@ -262,11 +281,12 @@ test('nothing is powered off if some requests already fail', async () => {
   const answers = {
     'probe-start': ({ FIRST }) => new Error(`20 of ${FIRST} requests failed: no answer in 3 s`),
   }
-  const { finding, power } = await drill(['server-1'], {}, answers)
+  const { finding, power, headline } = await drill(['server-1'], {}, answers)
   expect(finding).toMatchObject({
-    application: 'failed',
+    status: 'fail',
     detail: expect.stringMatching(/already fails .*20 of 30/),
   })
+  expect(headline).toBe('pr-42 passed its checks, but a drill could not run: lose-one-server')
   expect(power.cut).toBe(0)
 })
 
@@ -284,4 +304,125 @@ test('without a probe, the server comes back at once', async () => {
   expect(awaySeconds).toBeLessThan(5)
   expect(scripts.filter((name) => /^(read-workloads|ready-nodes|hand-over)/.test(name))).toEqual([])
   expect(finding.application).toBeUndefined()
+})
+
+const named = (nodes: string[]) => nodes.map((node) => `pr-42-${node}`)
+
+/** Adds the StatefulSet data/redis, which the web pods use. */
+const withRedis =
+  (nodes = SPREAD) =>
+  ({ web, add, connect }: Shop) => {
+    const redis = add('data/redis', named(nodes))
+    redis.pod.owner.kind = 'StatefulSet'
+    connect(web, redis)
+  }
+const withoutFailover =
+  (primary: string): Failing =>
+  (_, away) =>
+    away.includes(`pr-42-${primary}`)
+
+test.each([1, 2, 3])(
+  'a database that can’t fail over fails with its primary on server %i, and no more is lost',
+  async (number) => {
+    const { finding, lost } = await drill(SPREAD, {}, {}, withRedis(), withoutFailover(`server-${number}`))
+    expect(finding).toMatchObject({ status: 'fail', application: 'failed' })
+    expect(lost).toEqual(named(SPREAD.slice(0, number)))
+    expect(finding.losses.map(({ passed }) => passed)).toEqual([...Array(number - 1).fill(true), false])
+  },
+)
+
+test('a database that fails over survives each loss, and the longest outage is shown', async () => {
+  const slow: Failing = (ms, away) => away.includes('pr-42-server-2') && ms > 49_000 && ms < 60_000
+  const { finding, headline, power } = await drill(SPREAD, {}, {}, withRedis(), slow)
+  expect(finding.summary).toBe(
+    'your application survived the loss of pr-42-server-1, pr-42-server-2, pr-42-server-3, one after the other',
+  )
+  expect(finding.facts[0]).toMatch(/^Losses tried: .*The figures are those of pr-42-server-2$/)
+  expect(headline).toMatch(/survived lose-one-server$/)
+  expect(power).toEqual({ cut: 3, restored: 3 })
+})
+
+test('pods with volumes are stateful, even if no connection to them was seen', async () => {
+  const { lost } = await drill(SPREAD, {}, {}, ({ add }) => {
+    add('data/postgres', named(['server-3'])).pod.claims = ['data']
+  })
+  expect(lost).toEqual(named(['server-1', 'server-3']))
+})
+
+test('stateful pods are lost even if the pods behind the URL are unknown', async () => {
+  const probe = 'https://shop.example.com/'
+  const { verdict } = await drill(SPREAD, { probe }, {}, withRedis(), withoutFailover('server-3'))
+  expect(verdict).toBe('fail')
+})
+
+test('the headline says if stateful pods on agents were not lost', async () => {
+  const { finding, headline } = await drill(SPREAD, {}, {}, withRedis(['server-1', 'agent-1']))
+  expect(headline).toMatch(/, but not every pod of StatefulSet data\/redis was lost$/)
+  expect(finding.facts).toContain('Stateful pods that this drill did not lose: redis-1 on pr-42-agent-1')
+})
+
+test('lose-agent loses each agent with a stateful pod, also one that the test pod avoids', async () => {
+  const all = ['agent-1', 'agent-2', 'agent-3']
+  const answers = {
+    'drill-pod': ({ VICTIM }) => ({
+      node: `pr-42-agent-${VICTIM ? 2 : 1}`,
+      victimReady: 'Unknown',
+      end: true,
+    }),
+  }
+  const { finding, lost } = await drill(
+    all,
+    { drills: 'lose-agent' },
+    answers,
+    withRedis(all),
+    withoutFailover('agent-3'),
+  )
+  expect(lost).toEqual(named(all))
+  expect(finding.application).toBe('failed')
+})
+
+test('a later drill does not repeat the losses that the application has survived', async () => {
+  const { drills } = await drill(SPREAD, { drills: 'lose-one-server, lose-zone' }, {}, withRedis())
+  expect(drills.map(({ losses }) => losses.length)).toEqual([3, 1])
+})
+
+test('no second server is lost while a replica is still missing', async () => {
+  const answers = { 'await-parts': () => ({ missing: ['StatefulSet data/redis'] }) }
+  const { finding, lost } = await drill(SPREAD, {}, answers, withRedis())
+  expect(lost).toEqual(['pr-42-server-1'])
+  expect(finding).toMatchObject({
+    status: 'fail',
+    detail: expect.stringMatching(/still not ready.*data\/redis.*Losses tried: pr-42-server-1/),
+  })
+})
+
+test.each(['pr-42-server-3', 'server-3', 'data/redis-2', 'redis-2', 'pod/redis-2'])(
+  'victim: %s is the only loss',
+  async (victim) => {
+    const { lost } = await drill(SPREAD, { victim }, {}, withRedis())
+    expect(lost).toEqual(['pr-42-server-3'])
+  },
+)
+
+test('victim needs no probe, and picks the zone of lose-zone', async () => {
+  const { lost } = await drill(SPREAD, { victim: 'agent-2', probe: '', drills: 'lose-zone' })
+  expect(lost).toEqual(named(['server-2', 'agent-2']))
+})
+
+test.each([
+  ['server-4', /no node or running pod is called server-4/],
+  ['agent-1', /none of the selected drills can power off the agent pr-42-agent-1/],
+  ['web-0', /several pods are called web-0/],
+])('victim: %s is refused before anything is broken', async (victim, detail) => {
+  const { finding, lost } = await drill(SPREAD, { victim }, {}, ({ add }) =>
+    add('other/web', named(['server-2'])),
+  )
+  expect(finding).toMatchObject({ status: 'fail', detail: expect.stringMatching(detail) })
+  expect(lost).toEqual([])
+})
+
+test('victim is refused without a drill that powers a node off', async () => {
+  await expect(drill(SPREAD, { victim: 'server-1', drills: 'restart-servers' })).rejects.toThrow(
+    /victim: needs one of/,
+  )
 })

@@ -48,6 +48,8 @@ export interface CheckContext extends Waiter {
   readonly probe?: string | undefined
   /** The pods behind that URL before the drill; undefined if they are unknown. */
   readonly application?: Application | undefined
+  /** The name of the node that the drill must power off. Otherwise it chooses one. */
+  readonly victim?: string | undefined
   /** How long the user lets that URL go unanswered, in ms. */
   readonly longestProbeGap?: number | undefined
   readonly runner: NodeRunner

@@ -48,7 +48,15 @@ interface Details
   extends Partial<
     Pick<
       Finding,
-      'unreached' | 'requests' | 'events' | 'application' | 'parts' | 'paths' | 'untested' | 'missing'
+      | 'unreached'
+      | 'requests'
+      | 'events'
+      | 'application'
+      | 'losses'
+      | 'parts'
+      | 'paths'
+      | 'untested'
+      | 'missing'
     >
   > {
   /** What was found, in one sentence. */
