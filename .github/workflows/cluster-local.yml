@@ -150,6 +150,7 @@ jobs:
           known-failures: ${{ inputs.known-failures }}
           settle-time: ${{ inputs.settle-time }}
           drills: ${{ inputs.drills }}
+          victim: ${{ inputs.victim }}
           run: ${{ inputs.run }}
           run-env: ${{ secrets.run-env }}
       - name: Free disk space on the smaller runner of a private repository
@@ -210,6 +211,7 @@ jobs:
           known-failures: ${{ inputs.known-failures }}
           settle-time: ${{ inputs.settle-time }}
           drills: ${{ inputs.drills }}
+          victim: ${{ inputs.victim }}
           html-path: ${{ runner.temp }}/ha-report-${{ inputs.cluster-name }}-${{ job.check_run_id }}.html
       - id: kubeconfig
         if: inputs.run != '' && steps.install-cilium.outputs.kubeconfig-path == ''

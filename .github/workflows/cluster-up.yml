@@ -189,6 +189,7 @@ jobs:
           known-failures: ${{ inputs.known-failures }}
           settle-time: ${{ inputs.settle-time }}
           drills: ${{ inputs.drills }}
+          victim: ${{ inputs.victim }}
           run: ${{ inputs.run }}
           run-env: ${{ secrets.run-env }}
       - id: credentials
@@ -250,6 +251,7 @@ jobs:
           known-failures: ${{ inputs.known-failures }}
           settle-time: ${{ inputs.settle-time }}
           drills: ${{ inputs.drills }}
+          victim: ${{ inputs.victim }}
           html-path: ${{ runner.temp }}/ha-report-${{ inputs.cluster-name }}-${{ job.check_run_id }}.html
       - id: kubeconfig
         if: inputs.run != '' && steps.install-cilium.outputs.kubeconfig-path == ''

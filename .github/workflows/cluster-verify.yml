@@ -149,6 +149,7 @@ jobs:
           connectivity-test: ${{ inputs.connectivity-test }}
           settle-time: ${{ inputs.settle-time }}
           drills: ${{ inputs.drills }}
+          victim: ${{ inputs.victim }}
           probe: ${{ inputs.probe }}
           longest-probe-gap: ${{ inputs.longest-probe-gap }}
           max-failed-probes: ${{ inputs.max-failed-probes }}

@@ -75,6 +75,9 @@ const verification = {
     'Failures to cause and measure once the checks have passed, either none or names such as lose-leader.',
     'none',
   ),
+  victim: optional(
+    'The node that drills power off, such as server-2, or a pod on it, such as shop/db-0. By default each drill chooses.',
+  ),
 }
 
 /** For the workflows that run the six actions. */
@@ -90,7 +93,9 @@ const traffic = {
     'URL of your application to request continuously during a drill, upgrade or scale, such as http://shop.default/health.',
   ),
   'longest-probe-gap': optional('How long probe may go unanswered. The default is 20s.'),
-  'max-failed-probes': optional('How many requests to probe may fail. By default there is no limit.'),
+  'max-failed-probes': optional(
+    'How many requests to probe may fail. By default any number may, but not for more than 120s on end.',
+  ),
   'max-probe-latency': optional('Limit for the p99 latency of probe, such as 500ms.'),
   'longest-write-gap': optional(`${WRITE_GAP}.`),
   'max-write-latency': optional('Limit for the p99 latency of writes to the API, such as 500ms.'),

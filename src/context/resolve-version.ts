@@ -128,7 +128,7 @@ function notInMirror(requested: string, version: string, artifactUrl: string): U
   const meant = requested === version ? '' : ` (the current ${requested})`
   return new UserError(`rke2-version: RKE2 ${version}${meant} is not in ${artifactUrl} (404)`, {
     code: 'version-not-in-mirror',
-    hint: `Choose an exact version that the mirror has, or copy this release to ${artifactsUrl(artifactUrl, version)}/. Nothing was created.`,
+    hint: `Choose an exact version that the mirror has, or copy this release to ${artifactsUrl(artifactUrl, version)}/. Nothing was changed.`,
   })
 }
 

@@ -77,7 +77,7 @@ export function parseInputs<Inputs extends z.ZodObject>(
   throw new UserError(describeFaults(faults), {
     faults,
     code: 'inputs-invalid',
-    hint: `Nothing was created. Fix the ${inputNoun()}s above and try again.`,
+    hint: `Nothing was changed. Fix the ${inputNoun()}s above and try again.`,
   })
 }
 

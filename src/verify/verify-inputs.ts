@@ -75,7 +75,7 @@ export const verifyInputs = {
     .optional()
     .meta({ valueName: 'NAME' })
     .describe(
-      'The only node that a drill powers off: its name, or a pod on it as NAMESPACE/NAME. Default: the drill chooses, and with `probe` goes on to each node that holds a stateful pod.',
+      'The node that drills power off: its name, or a pod on it as NAMESPACE/NAME. Default: the drill chooses one, and with `probe` goes on to each that holds a stateful pod.',
     ),
   'settle-time': durationOrNone
     .prefault('60s')

@@ -91,7 +91,7 @@ test('if no zone of the cluster has an endpoint service, nothing is created', as
   const { ok, refused, world } = await running(`${ONE} --backup-to s3://acme`)
   await ok('backup shop')
   for (const zone of world.network.zones) zone.withoutEndpoints = ['ssmmessages']
-  await refused(ISOLATED, 'network-unreachable', /ssmmessages .*eu-west-1a/, 'Nothing was created')
+  await refused(ISOLATED, 'network-unreachable', /ssmmessages .*eu-west-1a/, 'Nothing was changed')
   expect(world.network.vpcs.size).toBe(1)
 })
 

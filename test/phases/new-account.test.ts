@@ -32,7 +32,7 @@ test('the way through a new account: each refusal says what to do next, and the 
   expect(await refusal()).toFailWith(
     'launch-refused',
     /server t3\.large.*agent t3\.large.*Free Tier/,
-    /server-instance-type: m7i-flex.*agent-instance-type: m7i-flex.*Nothing was created/,
+    /server-instance-type: m7i-flex.*agent-instance-type: m7i-flex.*Nothing was changed/,
   )
   expect([...calls.keys()].filter((call) => /^(Create|Put)/.test(call))).toEqual([])
 
@@ -93,7 +93,7 @@ test('plan foresees the free plan, and ends with it', async () => {
 
 test('the free plan is found before a VPC is created, also by plan', async () => {
   const { context, calls, refusal } = await newAccount({ 'create-vpc': true })
-  expect(await refusal()).toFailWith('launch-refused', 'Free Tier', 'Nothing was created')
+  expect(await refusal()).toFailWith('launch-refused', 'Free Tier', 'Nothing was changed')
   expect([...calls.keys()].filter((call) => /^(Create|Put)/.test(call))).toEqual([])
   expect(obstaclesOf(await planCluster(context))).toEqual([expect.stringContaining('m7i-flex.large')])
 })

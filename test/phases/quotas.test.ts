@@ -48,7 +48,7 @@ test.each<[string, number, Record<string, unknown>, RegExp]>([
   const { world, context, calls } = await fakeCluster({ ...SMALL, ...settings })
   world.quotas.set(code, value)
   const error = await provisionError(context)
-  expect(error).toFailWith('quota-exceeded', expected, code, 'Nothing was created')
+  expect(error).toFailWith('quota-exceeded', expected, code, 'Nothing was changed')
   expect(createCalls(calls)).toEqual([])
 })
 

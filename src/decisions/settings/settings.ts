@@ -15,5 +15,5 @@ export type { InputError }
 export const settingsError = (faults: readonly InputError[]): UserError =>
   new UserError(
     `Invalid settings:\n${faults.map(({ input, message }) => `  ${input}: ${message}`).join('\n')}`,
-    { code: 'settings-invalid', faults, hint: 'Nothing was created. Fix the settings above and try again.' },
+    { code: 'settings-invalid', faults, hint: 'Nothing was changed. Fix the settings above and try again.' },
   )

@@ -31,7 +31,7 @@ export function rewind(input: DiagnosisInput): Rewound[] {
   return [...new Set(names)]
     .filter((namespace) => namespace !== SYSTEM)
     .slice(0, MAX_NAMESPACES)
-    .map((namespace) => rewindNamespace(input, history, namespace))
+    .map((namespace) => rewindNamespace(input, withoutEarlierInstall(input, history, namespace), namespace))
 }
 
 /** `helm install --atomic` uninstalls a release without storing that it has failed, or why. */
@@ -42,6 +42,34 @@ const toEnded = (release: History['releases'][number]) =>
 
 const newestFirst = <Gone extends { goneAt: number }>(objects: readonly Gone[]): Gone[] =>
   objects.toSorted((first, second) => second.goneAt - first.goneAt)
+
+/** If a release was uninstalled and has failed again, what went with the first install is no cause of that. */
+function withoutEarlierInstall(present: DiagnosisInput, history: History, namespace: string): History {
+  const [latest] = [...present.releases, ...history.releases]
+    .filter((release) => release.namespace === namespace)
+    .toSorted((first, second) => second.startedAt - first.startedAt)
+  if (!latest || !hasFailed(latest)) return history
+  const { name, uid, startedAt } = latest
+  const isEarlier = (release: History['releases'][number]) =>
+    release.namespace === namespace &&
+    release.name === name &&
+    release.uid !== uid &&
+    release.goneAt <= startedAt
+  if (latest.revision > 1 || !history.releases.some(isEarlier)) return history
+  // helm uninstall doesn't wait for the garbage collector, which deletes the pods.
+  const isCurrent = ({ createdAt, goneAt }: { createdAt?: number; goneAt: number }) =>
+    createdAt ? createdAt >= startedAt || goneAt > startedAt + CLEANUP_SECONDS : goneAt > startedAt
+  return {
+    ...history,
+    pods: history.pods.filter(isCurrent),
+    owners: history.owners.filter(isCurrent),
+    services: history.services.filter(isCurrent),
+    ingresses: history.ingresses.filter(isCurrent),
+    claims: history.claims.filter(isCurrent),
+    policies: history.policies.filter(isCurrent),
+    releases: history.releases.filter((release) => !isEarlier(release)),
+  }
+}
 
 function rewindNamespace(present: DiagnosisInput, history: History, namespace: string): Rewound {
   const own = <Item extends { namespace: string }>(items: readonly Item[]) =>
@@ -65,6 +93,9 @@ function rewindNamespace(present: DiagnosisInput, history: History, namespace: s
   // Explaining all other namespaces again would multiply the time.
   const ends = present.drops.map(({ from, to }) => [from.namespace, to.namespace])
   const involved = new Set([namespace, SYSTEM, ...ends.filter((pair) => pair.includes(namespace)).flat()])
+  // A StatefulSet's new pod has the name of the old one, and logs go by name.
+  const liveNames = namesOf(own(present.pods).filter(({ deletedAt }) => !deletedAt))
+  const reusedNames = namesOf(pods).filter((name) => liveNames.includes(name))
   const input: DiagnosisInput = {
     ...present,
     now: Math.max(...times),
@@ -87,11 +118,15 @@ function rewindNamespace(present: DiagnosisInput, history: History, namespace: s
       present.releases,
       uninstalled.map((release) => ({ ...release, goneAt: 0 })),
     ),
+    logs: present.logs.filter((log) => log.namespace !== namespace || !reusedNames.includes(log.pod)),
     // Another pod may have one of the addresses by now.
     connections: present.connections.filter(({ ip }) => !pods.some(({ replicas }) => replicas[0]?.ip === ip)),
   }
   return { namespace, input, ...judge(present, input, namespace, failures.length > 0) }
 }
+
+const namesOf = (pods: DiagnosisInput['pods']) =>
+  pods.flatMap(({ replicas }) => replicas.map(({ name }) => name))
 
 /** The last pods of each owner. Pods that have successors speak only if Helm gave up on them. */
 const choosePods = (present: DiagnosisInput, deleted: History['pods'], failures: readonly HelmRelease[]) =>

@@ -51,12 +51,12 @@ async function checkProfile({ aws, spec, log }: Context): Promise<UserError | un
   if (role === undefined)
     return new UserError(`instance-profile: ${name} does not exist in this account`, {
       code: 'instance-profile-missing',
-      hint: 'Choose one from aws iam list-instance-profiles, or remove the setting to have one created. Nothing was created.',
+      hint: 'Choose one from aws iam list-instance-profiles, or remove the setting to have one created. Nothing was changed.',
     })
   if (!role)
     return new UserError(`instance-profile: ${name} has no role`, {
       code: 'instance-profile-without-role',
-      hint: `Add one: aws iam add-role-to-instance-profile --instance-profile-name ${name} --role-name ROLE. Nothing was created.`,
+      hint: `Add one: aws iam add-role-to-instance-profile --instance-profile-name ${name} --role-name ROLE. Nothing was changed.`,
     })
   const verdicts = await evaluateNodeRights({ aws, spec }, (request) =>
     simulatePrincipal(aws.iam, role, request),
@@ -65,7 +65,7 @@ async function checkProfile({ aws, spec, log }: Context): Promise<UserError | un
   if (denied)
     return new UserError(`instance-profile: the role ${role} does not allow ${denied}`, {
       code: 'node-role-insufficient',
-      hint: `Attach ${policyFiles(spec)} to the role, and check that its permissions boundary allows it. Nothing was created.`,
+      hint: `Attach ${policyFiles(spec)} to the role, and check that its permissions boundary allows it. Nothing was changed.`,
     })
   await warnAboutProfile({ aws, spec, log }, role)
   return undefined
@@ -97,7 +97,7 @@ async function checkBoundary({ aws, spec, log }: Context): Promise<UserError | u
   if (boundary === undefined)
     return new UserError(`permissions-boundary: the policy ${arn} does not exist`, {
       code: 'boundary-missing',
-      hint: 'Choose one from aws iam list-policies. Nothing was created.',
+      hint: 'Choose one from aws iam list-policies. Nothing was changed.',
     })
   const policy = nodePolicy(await clusterPlace({ aws, spec }), spec)
   const verdicts = await evaluateNodeRights({ aws, spec }, (request) =>
@@ -114,7 +114,7 @@ async function checkBoundary({ aws, spec, log }: Context): Promise<UserError | u
     )
   return new UserError(`permissions-boundary: ${arn} does not allow ${denied}, which nodes need`, {
     code: 'boundary-insufficient',
-    hint: `Add the permissions in ${policyFiles(spec)} to the boundary, or choose another boundary.${spec.cloudProvider === 'aws' ? ' The boundaries of rke2-action setup can’t allow cloud-provider: aws, see docs/aws-account.md.' : ''} Nothing was created.`,
+    hint: `Add the permissions in ${policyFiles(spec)} to the boundary, or choose another boundary.${spec.cloudProvider === 'aws' ? ' The boundaries of rke2-action setup can’t allow cloud-provider: aws, see docs/aws-account.md.' : ''} Nothing was changed.`,
   })
 }
 

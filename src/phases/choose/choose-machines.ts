@@ -125,7 +125,7 @@ function poolChooser(
     if (faults.length)
       throw new UserError(faults.join('\n'), {
         code: 'instance-type-unusable',
-        hint: 'Nothing was created. Choose other instance types.',
+        hint: 'Nothing was changed. Choose other instance types.',
       })
     const architecture = facts.get(pool.instanceTypes[0] ?? '')?.architecture ?? 'amd64'
     const capacity = capacityOptions({ ...pool, zones, offered: (name) => facts.get(name)?.zones ?? zones })

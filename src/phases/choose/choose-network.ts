@@ -53,7 +53,7 @@ export function validateNetwork(
   const newMachines = spec.servers + spec.agents - servers.length - agents.length
   const faults = networkFaults({ ...spec, newMachines, newBalancer: existing.newBalancer }, network.subnets)
   if (faults.length)
-    throw new UserError(faults.join('\n'), { code: 'network-unsuitable', hint: 'Nothing was created.' })
+    throw new UserError(faults.join('\n'), { code: 'network-unsuitable', hint: 'Nothing was changed.' })
   for (const own of [spec.clusterCidr, spec.serviceCidr])
     for (const cidr of network.cidrs)
       if (overlap(own, cidr)) {
@@ -69,7 +69,7 @@ export function validateNetwork(
 const elsewhere = ({ name, vpcId }: ClusterNode, requested: string) =>
   new UserError(`vpc-id: ${name} is in ${vpcId}, but the settings ask for ${requested}`, {
     code: 'vpc-mismatch',
-    hint: 'Use the same vpc-id, subnet-ids and create-vpc as when the cluster was created, or another cluster-name. Nothing was created.',
+    hint: 'Use the same vpc-id, subnet-ids and create-vpc as when the cluster was created, or another cluster-name. Nothing was changed.',
   })
 
 /** @throws UserError when a group in security-group-ids does not exist, or is in another VPC than the machines */
@@ -83,6 +83,6 @@ export async function checkSecurityGroups({ aws, spec }: Context, vpcId: string)
   if (faults.length)
     throw new UserError(`security-group-ids: ${faults.join('; ')}`, {
       code: 'security-group-unusable',
-      hint: `Choose groups from aws ec2 describe-security-groups --filters Name=vpc-id,Values=${vpcId}. Nothing was created.`,
+      hint: `Choose groups from aws ec2 describe-security-groups --filters Name=vpc-id,Values=${vpcId}. Nothing was changed.`,
     })
 }

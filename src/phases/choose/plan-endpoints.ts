@@ -85,7 +85,7 @@ function placeInterfaces(services: readonly EndpointService[], subnets: readonly
 }
 
 const refusal = (what: string, hint: string) =>
-  new UserError(what, { code: 'network-unreachable', hint: `${hint} Nothing was created.` })
+  new UserError(what, { code: 'network-unreachable', hint: `${hint} Nothing was changed.` })
 
 async function validateIsolation(
   { aws, spec, log }: Context,
@@ -102,7 +102,7 @@ async function validateIsolation(
   if (isolation.faults.length)
     throw new UserError(isolation.faults.join('\n'), {
       code: 'endpoint-unusable',
-      hint: 'Nothing was created.',
+      hint: 'Nothing was changed.',
     })
   if (!isolation.missing.length) return
   if (!spec.createEndpoints && isolation.through.length) {

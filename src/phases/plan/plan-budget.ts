@@ -73,7 +73,7 @@ export async function checkBudget(context: Context, choice: Choice): Promise<voi
   throwAll(
     refusals.map(
       ({ message, hint }) =>
-        new UserError(message, { code: 'budget-exceeded', hint: `${hint} Nothing was created.` }),
+        new UserError(message, { code: 'budget-exceeded', hint: `${hint} Nothing was changed.` }),
     ),
   )
 }

@@ -47,7 +47,7 @@ const quotaError = (passed: readonly QuotaUse[]) =>
       code: 'quota-exceeded',
       hint: `Request an increase in Service Quotas ${passed
         .map(({ serviceCode, code, instead }) => `(${serviceCode}, ${code}), or ${instead}`)
-        .join('; ')}. Nothing was created.`,
+        .join('; ')}. Nothing was changed.`,
     },
   )
 
@@ -63,7 +63,7 @@ export async function checkLaunches(context: Context, choice: Choice): Promise<v
   const tried = await tryLaunches(context, choice, await ownerTags(context))
   throwAll(
     refusalsOf(tried).flatMap(({ message, hint }) =>
-      hint ? [new UserError(message, { code: 'launch-refused', hint: `${hint} Nothing was created.` })] : [],
+      hint ? [new UserError(message, { code: 'launch-refused', hint: `${hint} Nothing was changed.` })] : [],
     ),
   )
 }

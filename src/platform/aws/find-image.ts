@@ -65,7 +65,7 @@ function missingAgentFault({ id, name, isPublic }: ImageDescription): UserError 
   if (!isPublic || !lacksSsmAgent(name)) return undefined
   return new UserError(`image: ${id} (${name}) does not include the SSM agent`, {
     code: 'image-lacks-ssm-agent',
-    hint: 'Use ubuntu-24.04 or amazon-linux-2023, or your own image with the agent. Nothing was created.',
+    hint: 'Use ubuntu-24.04 or amazon-linux-2023, or your own image with the agent. Nothing was changed.',
   })
 }
 
@@ -88,7 +88,7 @@ function rootSizeFault(found: ImageDescription, { rootGib }: FindImageOptions): 
   const named = found.name ? `${found.id} (${found.name})` : found.id
   return new UserError(`volume-size: image ${named} needs at least ${least} GiB, not ${rootGib}`, {
     code: 'volume-too-small',
-    hint: `Set volume-size to ${least} or more, or use a smaller image. Nothing was created.`,
+    hint: `Set volume-size to ${least} or more, or use a smaller image. Nothing was changed.`,
   })
 }
 

@@ -41,7 +41,7 @@ export async function findNetwork(
   // Validate before the reduction to one subnet per zone, which could hide a wrong one.
   const faults = namedSubnetFaults(vpcId, named)
   if (faults.length)
-    throw new UserError(faults.join('\n'), { code: 'subnets-invalid', hint: 'Nothing was created.' })
+    throw new UserError(faults.join('\n'), { code: 'subnets-invalid', hint: 'Nothing was changed.' })
   const associated = (vpc.CidrBlockAssociationSet ?? []).map((block) => block.CidrBlock ?? '')
   const cidrs = associated.length ? associated : [vpc.CidrBlock ?? '']
   if (named.length) return { vpcId, cidrs, subnets: named.toSorted((a, b) => a.zone.localeCompare(b.zone)) }

@@ -60,7 +60,7 @@ export async function startProbes(
     },
     timeoutError: (missing) =>
       new UserError(
-        `probe: ${url} ${/\d+ of \d+ requests/.test(missing) ? 'already fails before anything is broken' : `did not respond within ${START_SECONDS} s`}: ${missing}`,
+        `probe: ${url} ${/\d+ of \d+ requests/.test(missing) ? 'already fails with every node up' : `did not respond within ${START_SECONDS} s`}: ${missing}`,
         {
           code: 'probe-unanswered',
           hint:

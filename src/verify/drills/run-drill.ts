@@ -1,7 +1,6 @@
 import type { StatefulWorkload } from '../../decisions/workloads/stateful.ts'
 import { firstLineOf, hintOf, UserError } from '../../runtime/errors.ts'
 import { listNames } from '../../runtime/name-ranges.ts'
-import { settingOf } from '../../runtime/next-step.ts'
 import type { CheckContext } from '../checks/probes/check-context.ts'
 import { fail, type Verdict } from '../checks/verdict/check.ts'
 import type { TrafficOptions } from '../traffic-inputs.ts'
@@ -82,11 +81,7 @@ async function awaitCatchUp(
   const { servers } = await context.nodes()
   const missing = await awaitReadyPods(context, servers.slice(0, 1), held, CATCH_UP_SECONDS)
   if (missing)
-    throw new UserError(
-      `${victim} was not powered off, because pods are still not ready after the previous loss: ${missing}`,
-      {
-        code: 'pods-not-back',
-        hint: `Find out why they don’t return, with kubectl describe pod. To test only this loss, set ${settingOf('victim', victim)}.`,
-      },
-    )
+    throw new UserError(`pods of ${missing} are still not ready after ${CATCH_UP_SECONDS} s`, {
+      code: 'pods-not-back',
+    })
 }

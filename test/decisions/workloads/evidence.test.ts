@@ -209,3 +209,46 @@ test('the summary has the findings and a timeline, in which text stays text', ()
   expect(summary).toMatch(/can’t pull.*What happened.*Helm started.*Helm failed.*Namespace \S+ was deleted/s)
   expect(summary).toMatch(/^ {4}\d\d:\d\d:\d\d {2}Widget shop\/main: <\/details> <img>$/m)
 })
+
+describe('a release that was uninstalled after a failure, and installed again', () => {
+  /** The case `hook-deleted`, after an install that gave up on the pod db-0. */
+  function reinstalled({ hasSuccessor = true } = {}) {
+    const input = aDiagnosisInput('hook-deleted')
+    const [release] = input.releases
+    const [createdAt, goneAt] = [release.startedAt - 100, release.startedAt - 10]
+    const first = { ...release, uid: 'first', hooks: [], startedAt: createdAt, changedAt: goneAt - 1, goneAt }
+    const asDatabase = (pod, uid: string) => ({
+      ...{ ...pod, uid, name: 'db-0', owner: { kind: 'StatefulSet', name: 'db' } },
+      replicas: [{ ...pod.replicas[0], name: 'db-0' }],
+    })
+    const unready = asDatabase(podOf(aDiagnosisInput('readiness-path'), 'web'), 'old')
+    input.history.releases.push(first)
+    input.history.pods.push({ ...unready, createdAt, goneAt })
+    input.events.push(aWarning(input, { kind: 'Pod', uid: 'old', reason: 'Unhealthy', lastAt: goneAt }))
+    if (hasSuccessor) {
+      input.pods.push(asDatabase(podOf(aDiagnosisInput('with-ingress'), 'web'), 'new'))
+      const log = { namespace: 'shop', pod: 'db-0', container: 'app', previous: false, cut: false }
+      input.logs.push({ ...log, text: 'accepting connections' })
+    }
+    return input
+  }
+  const textOf = (input) => {
+    const { first, lines } = reportOn(input)
+    return [first, ...lines].join('\n')
+  }
+
+  test.each([true, false])('only the second failure is explained; db-0 exists again: %s', (hasSuccessor) => {
+    const input = reinstalled({ hasSuccessor })
+    expect(reportOn(input).first).toMatch(/^Job shop\/migrate/)
+    expect(textOf(input)).not.toContain('StatefulSet shop/db')
+  })
+
+  test('if it works now, the first failure is earlier trouble, without the log of the new pod', () => {
+    const input = reinstalled()
+    Object.assign(input.releases[0], { status: 'deployed', hooks: [] })
+    expect(textOf(input)).toContain('Earlier: StatefulSet shop/db is not ready')
+    expect(reportOn(input).problems.flatMap(({ details }) => details)).not.toContain(
+      '| accepting connections',
+    )
+  })
+})

@@ -5,6 +5,7 @@ import { join } from 'node:path'
 import { afterAll, expect, jest, test } from '@jest/globals'
 import * as z from 'zod'
 import { snapshotSchema } from '../../../src/decisions/workloads/snapshot.ts'
+import { createLog, type LogEntry } from '../../../src/runtime/log.ts'
 import { stepIo } from '../../operations/step-io.ts'
 
 const [CLOUD, LAUNCHER] = [1, 2]
@@ -76,6 +77,17 @@ test.each([
     expect(lines.join().includes('kernel log')).toBe(printed)
   },
 )
+
+test('the facts about the runner are one collapsed group', async () => {
+  const { io, state } = stepIo({ RUNNER_TEMP: mkdtempSync(join(directory, 'job-')) })
+  const entries: LogEntry[] = []
+  const log = createLog({ write: (entry) => entries.push(entry), mask: () => {} }, () => 0)
+  state.set('local-cloud-process', JSON.stringify({ launcher: { pid: LAUNCHER }, startedAt: 0, host: {} }))
+
+  await endOnCloud(async () => {}, { ...io, log }, { ended: true })
+  const facts = entries.filter(({ message }) => /free disk|kernel log/.test(message))
+  expect(facts).toMatchObject([{ event: { type: 'excerpt' } }])
+})
 
 test.each([
   ['failure', [expect.stringContaining('profile dig has denied open on /etc/resolv.conf')]],

@@ -392,8 +392,34 @@ test('no second server is lost while a replica is still missing', async () => {
   expect(lost).toEqual(['pr-42-server-1'])
   expect(finding).toMatchObject({
     status: 'fail',
-    detail: expect.stringMatching(/still not ready.*data\/redis.*Losses tried: pr-42-server-1/),
+    detail: expect.stringMatching(
+      /has not recovered.*data\/redis are still not ready.*Losses tried: pr-42-server-1/,
+    ),
   })
+})
+
+test('an application that stays down after a node has returned has failed', async () => {
+  let starts = 0
+  const answers = { 'probe-start': () => (++starts > 3 ? new Error('status 503') : { end: true }) }
+  const { finding, lost, headline } = await drill(SPREAD, {}, answers, withRedis())
+  expect(lost).toEqual(['pr-42-server-1'])
+  expect(finding.summary).toMatch(/^your application has not recovered from the loss of pr-42-server-1.*503/)
+  expect(finding.losses).toMatchObject([{ passed: false }])
+  expect(headline).toMatch(/your application failed/)
+})
+
+test('a stateful pod is lost even if a later listing misses it', async () => {
+  let redis: ReturnType<Shop['add']>
+  const answers = {
+    'ready-nodes': () => {
+      redis.pod.ready = false
+    },
+  }
+  const { lost } = await drill(SPREAD, {}, answers, ({ add }) => {
+    redis = add('data/redis', named(SPREAD))
+    redis.pod.owner.kind = 'StatefulSet'
+  })
+  expect(lost).toEqual(named(SPREAD))
 })
 
 test.each(['pr-42-server-3', 'server-3', 'data/redis-2', 'redis-2', 'pod/redis-2'])(

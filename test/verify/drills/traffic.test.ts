@@ -11,6 +11,7 @@ import { evaluateTraffic } from '../../../src/verify/drills/evaluate-traffic.ts'
 import { serviceOf } from '../../../src/verify/drills/probe-application.ts'
 import { conclusionOf } from '../../../src/verify/report/conclusion.ts'
 import { curvesOf, parseRequestLog } from '../../../src/verify/report/traffic.ts'
+import { trafficOptions } from '../../../src/verify/traffic-inputs.ts'
 import { verifyWith } from '../../../src/verify/verify-cluster.ts'
 import { verifyOptions } from '../../../src/verify/verify-inputs.ts'
 import { packedFile } from '../../simulator/nodes/script.ts'
@@ -44,6 +45,34 @@ test.each([
   expect(evaluateTraffic(pass('fine'), BUMPY, limits)).toMatchObject({
     status: detail === 'fine' ? 'pass' : 'fail',
     detail,
+  })
+})
+
+/** Of the requests in these spans of seconds, every third fails. */
+function partialOutage(...spans: [number, number][]) {
+  const lines = Array.from({ length: 600 }, (_, second) => {
+    const fails = second % 3 === 0 && spans.some(([from, until]) => second >= from && second <= until)
+    return `${second * 1000} probe ${fails ? 'no 0 status 503' : 'ok 2'}`
+  })
+  return trafficOf([...lines, '600000 end'].join(', '))
+}
+const LOSS = { nodes: ['a'], from: 0, until: 400_000, isNoticed: true, noticeMs: 60_000 }
+
+test.each([
+  ['until Kubernetes notices a lost node', 'pass', partialOutage([0, 81]), LOSS, {}],
+  ['long after that', 'fail', partialOutage([0, 150]), LOSS, {}],
+  ['as long in an upgrade', 'fail', partialOutage([0, 150]), undefined, {}],
+  ['twice, with a pause', 'pass', partialOutage([0, 81], [99, 180]), LOSS, {}],
+  ['at the edge, which notices late', 'pass', partialOutage([0, 315]), { ...LOSS, noticeMs: 310_000 }, {}],
+  ['while Kubernetes can’t notice', 'pass', partialOutage([0, 300]), { ...LOSS, isNoticed: false }, {}],
+  ['within a longer longest-probe-gap', 'pass', partialOutage([0, 150]), LOSS, { 'longest-probe-gap': '2m' }],
+  ['within max-failed-probes', 'pass', partialOutage([0, 150]), LOSS, { 'max-failed-probes': '60' }],
+])('some requests fail %s: %s', (_, status, traffic, absence, given) => {
+  const inputs = parseInputs(scale.inputs, { 'cluster-name': 'a', probe: 'http://shop/', ...given })
+  const { limits } = trafficOptions(inputs, { tempDirectory: home })
+  expect(evaluateTraffic(pass('fine'), { ...traffic, absence }, limits)).toMatchObject({
+    status,
+    detail: expect.stringMatching(status === 'pass' ? 'fine' : /^longest partial outage: 150.0 s.* 120.0 s/),
   })
 })
 

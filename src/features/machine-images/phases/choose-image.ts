@@ -78,7 +78,7 @@ export function chooseCopied(
         return { ...machine, name, image }
       throw new UserError(
         `${pool.input}: the copy of ${name} needs an ${image.architecture} instance type that ${machine.zone} offers`,
-        { code: 'instance-type-unusable', hint: 'Nothing was created. Choose other instance types.' },
+        { code: 'instance-type-unusable', hint: 'Nothing was changed. Choose other instance types.' },
       )
     }),
   )

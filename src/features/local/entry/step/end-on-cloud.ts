@@ -12,6 +12,7 @@ import { jobFiles, states } from '../../../../platform/github/job-files.ts'
 import { type BackgroundProcess, isRunning, lastLinesOf } from '../../../../runtime/background-process.ts'
 import type { ActionDefinition, ActionIo, EndedStep } from '../../../../runtime/define-action.ts'
 import { JobFailure } from '../../../../runtime/errors.ts'
+import { EXCERPT } from '../../../../runtime/events.ts'
 import { waitFor } from '../../../../runtime/wait-for.ts'
 import { programOfCloud } from '../detached-cloud.ts'
 import { describeDenials } from './apparmor-denials.ts'
@@ -70,11 +71,15 @@ const HOST_FACTS = {
   'the end of the kernel log': `${KERNEL_LOG} | tail -n 40`,
 }
 
-async function describeHost(launcher: BackgroundProcess, io: ActionIo): Promise<void> {
-  const log = io.log.scoped('local-cloud')
-  log.info(`the end of the local cloud’s log:\n${lastLinesOf(launcher.log)}`)
+/** One collapsed group, because these facts are rarely the cause, and would bury the error. */
+async function describeHost(launcher: BackgroundProcess, { log }: ActionIo): Promise<void> {
+  const lines = [
+    'The runner’s disk, memory and logs, in case the error names no cause',
+    `the end of the local cloud’s log:\n${lastLinesOf(launcher.log)}`,
+  ]
   for (const [what, command] of Object.entries(HOST_FACTS))
-    log.info(`${what}:\n${(await outputOf(command)) || '(can’t be read)'}`)
+    lines.push(`${what}:\n${(await outputOf(command)) || '(can’t be read)'}`)
+  log.scoped('local-cloud').info(lines.join('\n'), EXCERPT)
 }
 
 async function reportDenials(since: number, { log }: ActionIo<string>): Promise<void> {
