@@ -1,4 +1,4 @@
-# Installs your application on three servers, powers off a server that runs it, and fails if the application stops serving.
+# Installs your application on three servers, powers off a server that runs it and each that holds its data, and fails if the application stops serving.
 # Copy to .github/workflows/ of your repository, and replace "shop", the chart and the URL with your own. It needs no AWS account and no secret.
 name: test-failover
 
@@ -9,7 +9,7 @@ permissions: {}
 jobs:
   test:
     runs-on: ubuntu-24.04 # the nodes use the runner's kernel and programs
-    timeout-minutes: 30
+    timeout-minutes: 45
     permissions:
       contents: read
     steps:
@@ -30,5 +30,5 @@ jobs:
       - uses: org/rke2-action/actions/verify-ha@v1
         with:
           drills: lose-one-server
-          probe: http://shop.shop/health # SERVICE.NAMESPACE
+          probe: http://shop.shop/health # SERVICE.NAMESPACE, or the URL of an Ingress
           # Requests to the lost pod fail until Kubernetes notices. To fail the job above a number, set max-failed-probes.

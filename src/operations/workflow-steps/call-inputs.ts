@@ -16,6 +16,7 @@ export const callInputs = z.object({
     'known-failures': true,
     'settle-time': true,
     drills: true,
+    victim: true,
   }).shape,
   cloud: z
     .enum(['local', 'simulated'], { error: 'must be local or simulated. For AWS, call cluster-up' })

@@ -48,9 +48,7 @@ export function evaluateApplication(
   const causes = weak.filter(({ node }) => absence.nodes.includes(node))
   const isCertain = absence.isNoticed || causes.some(({ isGuess }) => !isGuess)
   if (verdict.status === 'fail' || (!outage.hasEnded && isCertain)) {
-    const suspects = (all.bystanders ?? []).flatMap(({ name, node }) =>
-      absence.nodes.includes(node) ? name : [],
-    )
+    const suspects = application ? findSuspects(application, absence.nodes) : []
     return { ...all, ...blame(verdict, causes, suspects, { story, ...outage }), application: 'failed' }
   }
   if (!application?.parts.some((part) => podsOn(part, lost).length)) {
@@ -70,6 +68,14 @@ export function evaluateApplication(
     application,
   )
 }
+
+/** Stateful pods on these nodes, which may be a primary, and workloads that run only there and are not known to be parts. */
+const findSuspects = ({ parts, others }: Application, nodes: readonly string[]) => [
+  ...parts
+    .filter(({ isStateful }) => isStateful)
+    .flatMap((part) => podsOn(part, nodes).map(({ name }) => `the pod ${name} of ${part.owner}`)),
+  ...others.flatMap(({ owner, node }) => (nodes.includes(node) ? owner : [])),
+]
 
 const describeLosses = (lost: readonly string[], { nodes }: Absence) =>
   `the loss of ${listNames(lost, 5)}${lost.length > nodes.length ? ', one after the other' : ''}`
@@ -138,7 +144,6 @@ function withWarning(verdict: Verdict, application: Application): Verdict {
   return { ...verdict, ...warn(code, `${verdict.detail}; it ${doubt}`, remedy), facts }
 }
 
-/** @param suspects workloads that were lost entirely, and are not known to be parts */
 function blame(
   verdict: Verdict,
   causes: readonly WeakPoint[],

@@ -78,13 +78,14 @@ async function drill(
       seen.leader = servers.find(({ privateIp }) => privateIp === TO)
       return { led: true, leader: `${seen.leader.name}-0a1b2c3d` }
     },
-    'request-log': ({ SOURCE }) =>
-      SOURCE === 'probe' &&
-      packedFile(
-        `${probes()
-          .map(({ at, fails }) => `${at} probe ${fails ? 'no' : 'ok'} 1 x\n`)
-          .join('')}${Math.round(clock.now())} end\n`,
-      ),
+    'request-log': ({ SOURCE }) => {
+      const now = Math.round(clock.now())
+      const lines =
+        SOURCE === 'probe'
+          ? probes().map(({ at, fails }) => `${at} probe ${fails ? 'no' : 'ok'} 1 x`)
+          : [`${now} write ok 1 1`]
+      return packedFile([...lines, `${now} end\n`].join('\n'))
+    },
     ...answers,
   }
   const { context, power } = poweredCluster((script, node) => {
@@ -327,6 +328,7 @@ test.each([1, 2, 3])(
     const { finding, lost } = await drill(SPREAD, {}, {}, withRedis(), withoutFailover(`server-${number}`))
     expect(finding).toMatchObject({ status: 'fail', application: 'failed' })
     expect(lost).toEqual(named(SPREAD.slice(0, number)))
+    expect(finding.remedy).toContain(`the pod redis-${number - 1} of StatefulSet data/redis`)
     expect(finding.losses.map(({ passed }) => passed)).toEqual([...Array(number - 1).fill(true), false])
   },
 )
@@ -411,8 +413,9 @@ test('an application that stays down after a node has returned has failed', asyn
 test('a stateful pod is lost even if a later listing misses it', async () => {
   let redis: ReturnType<Shop['add']>
   const answers = {
-    'ready-nodes': () => {
+    'await-parts': () => {
       redis.pod.ready = false
+      return { missing: [] }
     },
   }
   const { lost } = await drill(SPREAD, {}, answers, ({ add }) => {
