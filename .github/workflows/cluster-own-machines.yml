@@ -91,6 +91,10 @@ on:
         description: Failures to cause and measure once the checks have passed, either none or names such as lose-leader.
         type: string
         default: none
+      victim:
+        description: The node that drills power off, such as server-2, or a pod on it, such as shop/db-0. By default each drill chooses.
+        type: string
+        default: ''
       run:
         description: Bash command to run after the verification and before the teardown. It runs with -e -o pipefail in a checkout of the calling repository, and gets KUBECONFIG.
         type: string

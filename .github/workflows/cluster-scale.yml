@@ -50,7 +50,7 @@ on:
         type: string
         default: ''
       max-failed-probes:
-        description: How many requests to probe may fail. By default there is no limit.
+        description: How many requests to probe may fail. By default any number may, but not for more than 120s on end.
         type: string
         default: ''
       max-probe-latency:

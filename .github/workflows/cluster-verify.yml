@@ -57,6 +57,10 @@ on:
         description: Failures to cause and measure once the checks have passed, either none or names such as lose-leader.
         type: string
         default: none
+      victim:
+        description: The node that drills power off, such as server-2, or a pod on it, such as shop/db-0. By default each drill chooses.
+        type: string
+        default: ''
       probe:
         description: URL of your application to request continuously during a drill, upgrade or scale, such as http://shop.default/health.
         type: string
@@ -66,7 +70,7 @@ on:
         type: string
         default: ''
       max-failed-probes:
-        description: How many requests to probe may fail. By default there is no limit.
+        description: How many requests to probe may fail. By default any number may, but not for more than 120s on end.
         type: string
         default: ''
       max-probe-latency:

@@ -35,6 +35,9 @@ inputs:
     description: "Failures to cause and measure once all checks pass: `none`, or any of lose-one-server, lose-leader, restart-servers, lose-agent, partition-server, lose-zone, lose-balancer, lose-link, lose-quorum."
     required: false
     default: none
+  victim:
+    description: "The node that drills power off: its name, or a pod on it as NAMESPACE/NAME. Default: the drill chooses one, and with `probe` goes on to each that holds a stateful pod."
+    required: false
   cloud:
     description: The workflow’s input of this name.
     required: false

@@ -78,6 +78,9 @@ inputs:
     description: "Failures to cause and measure once all checks pass: `none`, or any of lose-one-server, lose-leader, restart-servers, lose-agent, partition-server, lose-zone, lose-balancer, lose-link, lose-quorum."
     required: false
     default: none
+  victim:
+    description: "The node that drills power off: its name, or a pod on it as NAMESPACE/NAME. Default: the drill chooses one, and with `probe` goes on to each that holds a stateful pod."
+    required: false
   settle-time:
     description: How long to retry a failed check. Load balancer targets that are still registering get 5 minutes.
     required: false
@@ -98,7 +101,7 @@ inputs:
     description: Limit for the p99 latency of `probe`.
     required: false
   max-failed-probes:
-    description: How many `probe` requests may fail in each drill, upgrade or scale.
+    description: "How many `probe` requests may fail in each loss of a drill, or in an upgrade or scale. Default: any number, but not for more than 120s on end."
     required: false
   report-path:
     description: "Path of the JSON report. Default: ha-report.json in RUNNER_TEMP."

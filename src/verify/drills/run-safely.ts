@@ -59,7 +59,7 @@ const REFUSALS = [
 
 /** If the error kept the drill from testing the application, neither the application nor the cluster is known to have failed. */
 export const failIfRefused = (error: unknown): Verdict | undefined =>
-  error instanceof UserError && REFUSALS.includes(error.code)
+  error instanceof UserError && REFUSALS.includes(error.code ?? '')
     ? fail('not-started', `not started: ${error.message}`, error.hint ?? '', {
         application: 'untested',
         undecided: true,
