@@ -125,3 +125,9 @@ test('a probe that RKE2’s policy keeps out is told to use another namespace', 
     /default-network-policy.*--namespace/,
   )
 })
+
+test('a probe that the user’s policy keeps out is told the URL of an Ingress', () => {
+  const input = aDiagnosisInput('default-namespace')
+  for (const policy of input.policies) policy.name = 'only-ingress'
+  expect(behind(input, 'http://web/').blocked).toMatch(/only-ingress.*Ingress: set probe to http:\/\//)
+})

@@ -10,6 +10,7 @@ import { planScale } from '../../../src/phases/remove-nodes.ts'
 import { fakeCluster } from '../../simulator/fake-cluster.ts'
 import { stopRke2 } from '../../simulator/nodes/machine.ts'
 import { failing } from '../../simulator/nodes/script.ts'
+import { running } from '../running.ts'
 
 const scaleTo = async (context: Context, drainSeconds: number) =>
   scaleCluster(context, await planScale(context), drainSeconds)
@@ -165,4 +166,9 @@ test('no more servers leave once another one has failed during the run', async (
   amend('delete-nodes', () => void stopRke2(fleet.machines[servers[1].instanceId]))
   await expect(scale({ servers: 1, agents: 1 })).rejects.toFailWith('removal-unsafe')
   expect(await names()).toEqual(['server-1', 'server-2', 'server-3', 'agent-1'])
+})
+
+test('a refused setting says that nothing was changed', async () => {
+  const { run } = await running('--servers 1 --agents 1 --balancer none')
+  expect((await run('scale shop --servers 2')).text).toContain('Nothing was changed')
 })
