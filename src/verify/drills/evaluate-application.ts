@@ -48,7 +48,7 @@ export function evaluateApplication(
   const causes = weak.filter(({ node }) => absence.nodes.includes(node))
   const isCertain = absence.isNoticed || causes.some(({ isGuess }) => !isGuess)
   if (verdict.status === 'fail' || (!outage.hasEnded && isCertain)) {
-    const suspects = application ? findSuspects(application, absence.nodes) : []
+    const suspects = findSuspects(application, absence.nodes)
     return { ...all, ...blame(verdict, causes, suspects, { story, ...outage }), application: 'failed' }
   }
   if (!application?.parts.some((part) => podsOn(part, lost).length)) {
@@ -70,11 +70,11 @@ export function evaluateApplication(
 }
 
 /** Stateful pods on these nodes, which may be a primary, and workloads that run only there and are not known to be parts. */
-const findSuspects = ({ parts, others }: Application, nodes: readonly string[]) => [
-  ...parts
+const findSuspects = (application: Application | undefined, nodes: readonly string[]) => [
+  ...(application?.parts ?? [])
     .filter(({ isStateful }) => isStateful)
     .flatMap((part) => podsOn(part, nodes).map(({ name }) => `the pod ${name} of ${part.owner}`)),
-  ...others.flatMap(({ owner, node }) => (nodes.includes(node) ? owner : [])),
+  ...(application?.others ?? []).flatMap(({ owner, node }) => (nodes.includes(node) ? owner : [])),
 ]
 
 const describeLosses = (lost: readonly string[], { nodes }: Absence) =>
