@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto'
 import { describeSteps, isLate, stepOf } from '../decisions/settings/chain-steps.ts'
 import { unappliedChange } from '../decisions/settings/desired-settings.ts'
-import { knownOf, pick } from '../decisions/settings/kept-settings.ts'
+import { type KnownSettings, knownOf, pick } from '../decisions/settings/kept-settings.ts'
 import type { Chain, JobCluster } from '../platform/github/job-files.ts'
 import { readJobClusters, updateJobCluster } from '../platform/github/job-records.ts'
 import type { Env } from '../platform/github/job-store.ts'
@@ -9,6 +9,7 @@ import type { ActionIo } from '../runtime/define-action.ts'
 import { distinct } from '../runtime/distinct.ts'
 import { type Given, NOT_GIVEN } from '../runtime/inputs.ts'
 import type { Context } from './context.ts'
+import { readRequest } from './read-spec.ts'
 
 // The six actions do together what the root action does. The cluster stores most settings, and the job passes on the rest.
 
@@ -23,6 +24,16 @@ export const hashSetting = ([name, value]: [string, unknown]): string =>
   createHash('sha256')
     .update(JSON.stringify([name, value]))
     .digest('hex')
+
+/** Stands for a setting of this `config` that an input has overridden. */
+export const hashOverride = (name: string, given: Given): string =>
+  hashSetting([`overridden ${name}`, given['config']])
+
+/** What the job's next steps need to know about the settings of this one. */
+export const hashSettings = (chosen: KnownSettings, given: Given): string[] => [
+  ...Object.entries(chosen).map(hashSetting),
+  ...(readRequest(given).requested.overridden ?? []).map((name) => hashOverride(name, given)),
+]
 
 /** The cluster doesn't store these, and a later phase needs them. */
 const OF_THE_RUN = ['manifests', 'join', 'images', 'api-access']
@@ -52,7 +63,7 @@ export function passOnSettings(
       OF_THE_RUN.includes(name) && !seen.includes(hashSetting([name, chosen[name]])) && !isLate(name, step),
   )
   updateJobCluster(env, spec.clusterName, {
-    seen: distinct([...seen, ...Object.entries(chosen).map(hashSetting)]),
+    seen: distinct([...seen, ...hashSettings(chosen, given)]),
     chain: {
       ...(chain ?? { ...CONTINUED, region: aws.region, startedAt: clock.now() }),
       ...start,

@@ -13,6 +13,8 @@ export interface Requested {
   readonly chosen: KnownSettings
   /** All settings that the action has as inputs. */
   readonly names: readonly string[]
+  /** The settings of `config` that inputs override. */
+  readonly overridden?: readonly string[]
   /** Whether `confirm` repeats the cluster's name. */
   readonly isConfirmed?: boolean
   /** Whether the step has generated the cluster's name. */
@@ -41,6 +43,7 @@ export function readRequest(inputs: Given, log?: Log): { spec: ClusterSpec; requ
   const requested = {
     chosen: read.chosen,
     names: Object.keys(inputs),
+    overridden: read.overridden,
     isConfirmed: given['confirm'] === read.spec.clusterName,
     isUnnamed: given['isUnnamed'] === true,
   }

@@ -1,5 +1,6 @@
 import { fixedValueFaults } from '../decisions/cilium/cilium-changes.ts'
 import { changedCiliumValues } from '../decisions/cilium/cilium-settings.ts'
+import { readApplied, withApplied } from '../decisions/settings/applied-record.ts'
 import { type Desired, desiredSettings } from '../decisions/settings/desired-settings.ts'
 import {
   type KnownSettings,
@@ -7,6 +8,7 @@ import {
   parseStored,
   withoutSettings,
 } from '../decisions/settings/kept-settings.ts'
+import { findPendingSettings } from '../decisions/settings/pending-settings.ts'
 import { type InputError, settingsError } from '../decisions/settings/settings.ts'
 import { type ClusterSpec, defaults } from '../decisions/settings/spec.ts'
 import type { Applied } from '../decisions/state/applied.ts'
@@ -30,6 +32,7 @@ import { readSettingsBack } from './lost-settings.ts'
 import { ownerTags } from './ownership.ts'
 import { readProgress, type StartProgress } from './progress.ts'
 import type { Requested } from './read-spec.ts'
+import { manifestsFaults, resolveApplied } from './resolve-applied.ts'
 import { type LifetimeChange, resolveLifetime } from './resolve-lifetime.ts'
 import { askServers, withRunningVersions } from './running-versions.ts'
 import { withSetupDefaults } from './setup-defaults.ts'
@@ -99,23 +102,28 @@ export async function resolveSettings(
   } = lifetime.lifetime === 'unconfirmed' ? desiredSettings(stored, withoutTtl, situation) : asked
   const refused = [
     ...faults,
-    ...(exists && progress === 'started' ? fixedInCilium(stored.settings, desired) : []),
+    ...(exists && progress === 'started'
+      ? [...fixedInCilium(stored.settings, desired), ...manifestsFaults(readApplied(text), chosen)]
+      : []),
   ]
   if (refused.length) throw settingsError(refused)
   const registries = await resolveRegistries({ ...context, copy }, chosen, exists, lost?.readBack?.registries)
-  const lacksRegistries = exists && progress === 'started' && registries.isNew
+  const lacksRegistries = exists && progress === 'started' && registries.text !== registries.former
   const spec = {
     ...desired,
     registries: registries.text,
     permissionsBoundary: desired.permissionsBoundary ?? boundary,
   }
   assertKeyInRegion(spec.kmsKey, aws.region)
+  const record = resolveApplied(spec, { text, registries: registries.former, nodes, progress })
   return {
     ...running,
     spec,
     copy,
     changes: {
       ...changes,
+      after: withApplied(changes.after, record),
+      afterRestart: withApplied(changes.afterRestart, record),
       unapplied: [...changes.unapplied, ...(lacksRegistries ? ['registries'] : [])],
       chosen,
       ...state,
@@ -143,7 +151,7 @@ async function resolveRegistries(
   const former = ((exists || copy) && (await readSecret(aws.ssm, name))) || readBack
   // A deployment may not delete the parameter, so an empty file takes the place of a removed one.
   const text = 'registries' in chosen ? String(chosen['registries']) || (former && '{}') : former
-  return { text, isNew: text !== former }
+  return { text, former }
 }
 
 function assertKeyInRegion(kmsKey: string | undefined, region: string): void {
@@ -214,6 +222,12 @@ function fixedInCilium(stored: KnownSettings, { ciliumValues }: ClusterSpec): In
 /** The settings that decide Cilium's values, as far as they are known. */
 const ciliumBefore = ({ hubble, wireguard, 'cilium-values': ciliumValues, mesh }: KnownSettings) =>
   knownOf({ hubble, wireguard, ciliumValues, mesh })
+
+/** The names of the cluster's settings that some machines don't have yet. Empty for a role that may not read the settings. */
+export async function readPendingSettings({ aws, nodes, spec }: Context): Promise<string[]> {
+  const text = await ignoreErrors(['AccessDenied'], readSettings(aws.ssm, spec.clusterName))
+  return text === undefined ? [] : findPendingSettings(text, await nodes())
+}
 
 /** Stores the settings for the next run, unless they are unchanged. Call it after the checks that promise to create nothing when they fail. */
 export async function storeSettings(context: Context, text = context.changes?.after): Promise<void> {

@@ -1,7 +1,7 @@
 import { basename } from 'node:path'
+import { readApplied } from '../decisions/settings/applied-record.ts'
 import { describeSteps, isLate, isUsedBy, stepOf } from '../decisions/settings/chain-steps.ts'
-import { valuesOf } from '../decisions/settings/desired-settings.ts'
-import { findEntry } from '../decisions/settings/inputs.ts'
+import { isImplied, valuesOf } from '../decisions/settings/desired-settings.ts'
 import {
   isSame,
   isSameSetting,
@@ -19,9 +19,12 @@ import { ignoreErrors } from '../platform/aws/errors.ts'
 import { readSecret } from '../platform/aws/parameters.ts'
 import { readSettings } from '../platform/aws/settings.ts'
 import type { Env } from '../platform/github/job-store.ts'
-import { findJobCluster, hashSetting } from './chain.ts'
+import { UserError } from '../runtime/errors.ts'
+import { type Given, NOT_GIVEN } from '../runtime/inputs.ts'
+import { findJobCluster, hashOverride, hashSetting } from './chain.ts'
 import type { Context } from './context.ts'
 import type { Requested } from './read-spec.ts'
+import { hasManifests } from './resolve-applied.ts'
 import { withRunningVersions } from './running-versions.ts'
 
 type HasValue = (context: Context, stored: KnownSettings) => Promise<boolean>
@@ -36,12 +39,13 @@ const HAS_VALUE: Readonly<Record<string, HasValue>> = {
     ),
   protect: async (context) =>
     context.spec.protect === (await serversOf(context)).some(({ expiresAt }) => expiresAt === NEVER),
-  // A cluster that keeps a later expiry doesn't store the `ttl`.
+  // A cluster that keeps a later expiry doesn't store the `ttl`, and one that was extended stores a longer one.
   ttl: async (context, stored) => {
     const { ttl = 0 } = context.spec
     const end = timeFrom(context.clock.now(), ttl)
     return (
-      ttl === (stored['ttl'] ?? ttl) || (await serversOf(context)).some(({ expiresAt }) => expiresAt > end)
+      ttl <= Number(stored['ttl'] ?? ttl) ||
+      (await serversOf(context)).some(({ expiresAt }) => expiresAt > end)
     )
   },
   registries: async ({ aws, spec }) =>
@@ -52,62 +56,80 @@ const HAS_VALUE: Readonly<Record<string, HasValue>> = {
 }
 
 /**
- * The settings of a step after provision-nodes: those of the job's earlier steps, and its own, which win. Warns about those that come too late,
- * and leaves them out, so that the cluster stores nothing that it hasn't got.
+ * The settings of a step after provision-nodes: those of the job's earlier steps, and its own, which win.
  * @returns also the names of those that are in time, and new to the cluster
+ * @throws UserError if one comes too late, and the cluster doesn't have it
  */
 export async function settingsOfStep(
   context: Context,
   requested: Requested,
-  { step, env }: { step: string; env: Env },
+  { step, env, given }: { step: string; env: Env; given: Given },
 ): Promise<Requested & { timely: string[] }> {
   const { chain, seen = [] } = findJobCluster(context, env)
+  // A `config` that all steps share still has the value which an input of an earlier step has overridden.
+  const isOverridden = (name: string) =>
+    (given[name] ?? NOT_GIVEN) === NOT_GIVEN && seen.includes(hashOverride(name, given))
+  const own = Object.fromEntries(Object.entries(requested.chosen).filter(([name]) => !isOverridden(name)))
   // A role that only verifies may not read what the cluster has.
-  const differing =
-    (await ignoreErrors(['AccessDenied'], findDiffering(context, requested.chosen, seen))) ?? []
+  const { differing = [], unknown = [] } =
+    (await ignoreErrors(['AccessDenied'], compareWithCluster(context, own, seen))) ?? {}
   // The inputs of verify-ha say what to expect.
-  const late = differing.filter(
-    (name) => isLate(name, step) && !(step === 'verify-ha' && isUsedBy(name, step)),
-  )
-  const deletion = late.includes('teardown') ? '. To delete it in a later job, use actions/teardown' : ''
+  const isTooLate = (name: string) => isLate(name, step) && !(step === 'verify-ha' && isUsedBy(name, step))
+  // If another job began the cluster, its steps may have had the same value.
+  const hasBegun = chain ? !chain.isContinued : seen.length > 0
+  const late = [...differing, ...(hasBegun ? unknown : [])].filter(isTooLate)
   if (late.length)
+    throw new UserError(`${step} can’t apply ${late.join(', ')} to the whole cluster`, {
+      code: 'setting-too-late',
+      hint: `This step has changed nothing. ${describeRightSteps(late)}.`,
+    })
+  const doubtful = unknown.filter(isTooLate)
+  if (doubtful.length)
     context.log.warning(
-      `${step} can’t apply ${late.join(', ')} to the whole cluster. Give ${describeSteps(late)}${deletion}`,
+      `${step} can’t apply ${doubtful.join(', ')}. ${describeRightSteps(doubtful)}, if you haven’t`,
     )
-  const isLeftOut = (name: string) =>
-    late.includes(name) && !isUsedBy(name, step) && findEntry(name)?.onChange !== 'not-kept'
-  const own = Object.entries(requested.chosen).filter(([name]) => !isLeftOut(name))
   return {
     ...requested,
-    chosen: { ...chain?.settings, ...Object.fromEntries(own) },
-    timely: differing.filter((name) => !isLate(name, step)),
+    chosen: { ...chain?.settings, ...own },
+    timely: [...differing, ...unknown].filter((name) => !isLate(name, step)),
   }
 }
 
-/** @param seen what earlier steps of the job were given. Nothing else shows whether a cluster got `manifests`, for example */
-async function findDiffering(
+const describeRightSteps = (late: readonly string[]) =>
+  `Give ${describeSteps(late)}${late.includes('teardown') ? ' (to delete the cluster in a later job, use actions/teardown)' : ''}`
+
+/**
+ * The names of the settings that the cluster doesn't have, and of those that neither it nor this job has a record of, such as `logs-of`.
+ * @param seen what earlier steps of the job were given
+ */
+async function compareWithCluster(
   context: Context,
   chosen: KnownSettings,
   seen: readonly string[],
-): Promise<string[]> {
+): Promise<{ differing?: string[]; unknown?: string[] }> {
   const given = Object.keys(chosen).filter((name) => stepOf(name) !== 'verify-ha')
   const text = given.length > 0 && (await readSettings(context.aws.ssm, context.spec.clusterName))
-  if (!text || !(await serversOf(context)).length) return []
+  if (!text || !(await serversOf(context)).length) return {}
   const { settings, pending } = parseStored(text)
+  const record = readApplied(text)
   const current = withoutUnknown({ ...settings, ...pending.at(-1) })
   // Defaults depend on other settings, and only a spec has them all.
   const isStored = (name: string) =>
     settings[name] === UNKNOWN ||
+    isImplied(name, chosen[name], current) ||
     isSameSetting(name, chosen[name], current[name]) ||
     isSame(valuesOf(specOf({ ...current, [name]: chosen[name] }), [name]), valuesOf(specOf(current), [name]))
-  const has = await Promise.all(
-    given.map(
-      (name) =>
-        HAS_VALUE[name]?.(context, current) ??
-        (keptNames.includes(name)
-          ? isStored(name)
-          : seen.includes(hashSetting([name, chosen[name]])) || isSame(chosen[name], defaults()[name])),
-    ),
-  )
-  return given.filter((_, at) => !has[at])
+  async function has(name: string): Promise<boolean | undefined> {
+    const hasValue = HAS_VALUE[name]
+    if (hasValue) return await hasValue(context, current)
+    if (keptNames.includes(name)) return isStored(name)
+    if (seen.includes(hashSetting([name, chosen[name]])) || isSame(chosen[name], defaults()[name]))
+      return true
+    return name === 'manifests' ? hasManifests(record, chosen[name]) : undefined
+  }
+  const answers = await Promise.all(given.map(has))
+  return {
+    differing: given.filter((_, at) => answers[at] === false),
+    unknown: given.filter((_, at) => answers[at] === undefined),
+  }
 }

@@ -1,5 +1,6 @@
 import { join } from 'node:path'
 import type { Context } from '../context/context.ts'
+import { readPendingSettings } from '../context/resolve-settings.ts'
 import { isIsolated } from '../decisions/settings/backups.ts'
 import { allNodes, type ClusterNodes, type MachineCounts } from '../decisions/state/nodes.ts'
 import { ifWithoutPods, restoreCheck } from '../features/backups/verify/restore.ts'
@@ -53,6 +54,28 @@ export interface VerifyOptions
  * @param wanted how many machines there should be, if this run knows: the machines' own tags may be from a larger cluster
  */
 export async function verifyCluster(
+  context: Context,
+  options: VerifyOptions,
+  wanted?: MachineCounts,
+): Promise<Report> {
+  const [report, pending] = await Promise.all([
+    runVerification(context, options, wanted),
+    readPending(context),
+  ])
+  return { ...report, ...pending }
+}
+
+/** The part of a report about settings. The checks report what is wrong with AWS, so a failure here only says that nothing is known. */
+export async function readPending(context: Context): Promise<Pick<Report, 'pendingSettings'>> {
+  const pendingSettings = await readPendingSettings(context).catch((error: unknown) => {
+    if (!context.signal.aborted)
+      context.log.warning(`it is not known whether settings are pending: ${firstLineOf(error)}`)
+    return []
+  })
+  return pendingSettings.length ? { pendingSettings } : {}
+}
+
+async function runVerification(
   context: Context,
   options: VerifyOptions,
   wanted?: MachineCounts,

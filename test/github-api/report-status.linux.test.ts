@@ -74,11 +74,23 @@ test.each([
   ['error', 'error'],
   ['cancelled', 'error'],
   ['skipped', 'error'],
+  ['timed_out', 'error'],
   ['pass', 'success'],
   ['fail', 'failure'],
 ])('%s is reported as %s', async (given, state) => {
   const { statuses } = await report({ state: given })
   expect(statuses.map((status) => status.state)).toEqual([state])
+})
+
+test.each([
+  ['', 'the run ended without a result'],
+  ['green', 'unknown state "green"'],
+  ['constructor', 'unknown state "constructor"'],
+])('the state "%s" ends the status with an error', async (state, description) => {
+  const { code, log, statuses } = await report({ state })
+  expect(statuses).toMatchObject([{ state: 'error', description }])
+  expect(log).toContain(`::warning::state: ${description}`)
+  expect(code).toBe(0)
 })
 
 test('a long description is cut by characters, not by bytes, and loses what GitHub refuses', async () => {
@@ -97,7 +109,6 @@ test.each([{ from: 'stranger/caller' }, { actor: 'dependabot[bot]' }])(
 )
 
 test.each([
-  ['a state that does not exist', { state: 'green' }, /::error::.*state: write pending, .* not "green"/],
   ['an empty sha', { state: 'success', sha: '' }, /sha: must not be empty/],
   [
     'a token that GitHub does not know',

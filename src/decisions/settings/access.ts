@@ -57,7 +57,7 @@ export const accessSettings = {
     schema: choice('internal', 'internet-facing').prefault('internal'),
     description: 'Whether the load balancer is `internal` or `internet-facing`.',
     only: { machines: 'ec2' },
-    onChange: { ...NEW_CLUSTER, restricts: (next) => next === 'internal' },
+    onChange: NEW_CLUSTER,
     actions: ['provision-nodes'],
     inCopy: 'public',
   },

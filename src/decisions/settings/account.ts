@@ -1,7 +1,7 @@
 import { OWN_PATH } from '../state/names.ts'
 import { MAX_TAGS, tagFault } from '../state/user-tags.ts'
 import { count, pairList, text } from '../values/values.ts'
-import { NEW_CLUSTER, NEW_MACHINES, removesItems, type Setting } from './setting.ts'
+import { NEW_CLUSTER, removesItems, type Setting } from './setting.ts'
 
 /** Settings that the rules of an AWS account may require. */
 export const accountSettings = {
@@ -22,7 +22,7 @@ export const accountSettings = {
     schema: text(/^[\w+=,.@-]{1,128}$/, 'must be the name of an instance profile').optional(),
     description: 'Existing instance profile for all nodes. Default: new profiles for servers and agents.',
     only: { machines: 'ec2' },
-    onChange: { ...NEW_MACHINES, restricts: () => true },
+    onChange: NEW_CLUSTER,
     actions: ['provision-nodes', 'bake-image'],
     valueName: 'NAME',
     inCopy: 'free',
@@ -33,7 +33,7 @@ export const accountSettings = {
       'must be the ARN of a policy: arn:aws:iam::123456789012:policy/name',
     ).optional(),
     description: 'Permissions boundary for the nodes’ IAM roles.',
-    onChange: { ...NEW_CLUSTER, restricts: Boolean },
+    onChange: NEW_CLUSTER,
     actions: ['invite-machines', 'provision-nodes', 'bake-image'],
     valueName: 'ARN',
     inCopy: 'free',
@@ -56,7 +56,7 @@ export const accountSettings = {
     ).optional(),
     description:
       'ARN of the KMS key for the cluster’s tokens, kubeconfig and settings. Default: the key from `rke2-action setup`, otherwise aws/ssm, which the whole account can use.',
-    onChange: { ...NEW_CLUSTER, restricts: Boolean },
+    onChange: NEW_CLUSTER,
     actions: ['invite-machines', 'provision-nodes', 'bake-image'],
     inCopy: 'free',
     // Stored settings may leave it out if the cluster has no key.

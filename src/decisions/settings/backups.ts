@@ -60,7 +60,7 @@ export const backupSettings = {
     schema: flag.optional(),
     description:
       'Restore without agents, into a VPC with no outbound access. With `false`, workloads start with the original cluster’s credentials. Default: `true`.',
-    onChange: { ...NEW_CLUSTER, restricts: (next, old) => next === true && old === false },
+    onChange: { ...NEW_CLUSTER, implied: (stored) => stored['restore-from'] !== undefined },
     actions: [],
   },
 } as const satisfies Record<string, Setting>

@@ -15,7 +15,7 @@ import {
   unknownIn,
   withoutUnknown,
 } from './kept-settings.ts'
-import type { Unapplied } from './setting.ts'
+import { NEW_CLUSTER, type Unapplied } from './setting.ts'
 import { validateCombinations } from './setting-combinations.ts'
 import type { InputError, Settings } from './settings.ts'
 import { type ClusterSpec, camelCase, specOf } from './spec.ts'
@@ -68,7 +68,7 @@ export function desiredSettings(
     spec,
     faults: [
       ...validateSettings(settings, chosen).filter(({ input }) => !unknown.includes(input)),
-      ...restrictionFaults(comparison),
+      ...immutableFaults(comparison),
     ],
     changed: changed
       .filter((name) => !immutable.includes(name))
@@ -93,7 +93,7 @@ interface SettingComparison {
   readonly pending: StoredSettings['pending']
   /** Names of the settings whose requested value differs from the current one. */
   readonly changed: readonly string[]
-  /** Those of them that can't change while the cluster exists. */
+  /** Names of the requested settings that keep their stored value, because it can't change while the cluster exists. */
   readonly immutable: readonly string[]
 }
 
@@ -123,7 +123,19 @@ function compareSettings(
     (name) => name in current && !isSameSetting(name, requested[name], current[name]),
   )
   const immutable = changed.filter((name) => unappliedChange(name)?.fixed)
-  return { current, requested, pending: stored.pending, changed, immutable }
+  return {
+    current,
+    requested,
+    pending: stored.pending,
+    changed: changed.filter((name) => !isImplied(name, requested[name], current)),
+    immutable,
+  }
+}
+
+/** Whether a cluster without this setting behaves as if it had the value. */
+export function isImplied(name: string, value: unknown, current: KnownSettings): boolean {
+  const implied = unappliedChange(name)?.implied?.(current)
+  return implied !== undefined && (current[name] ?? implied) === (value ?? implied)
 }
 
 /** The settings that nodes only get with a restart of RKE2, and the pending changes once this run's is added. */
@@ -153,17 +165,21 @@ function validateSettings(settings: KnownSettings, chosen: KnownSettings): Input
   return [...groupFaults(chosen, settings), ...validateCombinations(known), ...backupFaults(known)]
 }
 
-/** Refuses a stricter value that the running cluster can't get. */
-const restrictionFaults = ({ changed, requested, current }: SettingComparison): InputError[] =>
-  changed
-    .filter(
-      (name) =>
-        current[name] !== UNKNOWN && unappliedChange(name)?.restricts?.(requested[name], current[name]),
-    )
-    .map((name) => ({
-      input: name,
-      message: `a running cluster can’t get this change (${describeChange(name, current[name], requested[name])}), and would stay as open as it is. Create a new cluster with another cluster-name, or leave this setting out`,
-    }))
+/** A cluster whose value is unknown may have the requested one. */
+const immutableFaults = ({ changed, immutable, requested, current }: SettingComparison): InputError[] =>
+  immutable
+    .filter((name) => changed.includes(name) && current[name] !== UNKNOWN)
+    .map((name) => immutableFault(name, describeChange(name, current[name], requested[name])))
+
+/** The fault for a change that no run can apply to an existing cluster. */
+export const immutableFault = (
+  input: string,
+  change: string,
+  advice = unappliedChange(input)?.advice ?? NEW_CLUSTER.advice,
+): InputError => ({
+  input,
+  message: `a running cluster can’t get this change (${change}). Leave the setting out, or ${advice}`,
+})
 
 const rulesOf = (name: string) => findEntry(name)?.stored ?? {}
 

@@ -93,7 +93,7 @@ export const machineSettings = {
     schema: choice('none', 'tailscale').optional(),
     description:
       'How your own machines connect: directly (`none`) or through `tailscale`. Default: `none`, or `tailscale` with `topology: edge`.',
-    onChange: { ...NEW_CLUSTER, restricts: (_, old) => old === 'tailscale' },
+    onChange: NEW_CLUSTER,
     actions: ['invite-machines', 'provision-nodes'],
   },
   'tailscale-key': {

@@ -15,12 +15,17 @@ function withCanonicalMode(file: unknown): unknown {
   return isObject(file) && key in file ? { ...file, [key]: Number(file[key]) } : file
 }
 
+function hasCisProfile(stored: Readonly<Record<string, unknown>>): boolean {
+  const files = [stored['rke2-config'], stored['rke2-server-config']].filter(isObject)
+  return String(Object.assign({}, ...files).profile).startsWith('cis')
+}
+
 /** RKE2 and Cilium. */
 export const rke2Settings = {
   'rke2-version': {
     schema: versionInput.prefault('stable'),
     description:
-      'RKE2 version: `stable`, `latest`, a minor version (v1.35), or an exact one (v1.35.4+rke2r1). v1.35.4 means v1.35.4+rke2r1.',
+      'RKE2 version: `stable`, `latest`, a minor version (v1.35), or an exact one (v1.35.4+rke2r1). v1.35.4 means v1.35.4+rke2r1. An existing cluster must already run a minor or exact version.',
     onChange: 'not-kept',
     actions: ['provision-nodes', 'bake-image', 'local'],
     shortHelp: 3,
@@ -118,13 +123,14 @@ export const rke2Settings = {
       advice:
         'create a new cluster, or set it per namespace with kubectl label namespace NAME pod-security.kubernetes.io/enforce=baseline',
       fixed: true,
-      restricts: (next, old) => next !== 'privileged' && old !== 'restricted',
+      implied: (stored) => (hasCisProfile(stored) ? 'restricted' : 'privileged'),
     },
     actions: [...SERVER_PHASES, 'local'],
   },
   manifests: {
     schema: manifestsInput.prefault(''),
-    description: 'Manifests to apply once, when the cluster is created: a directory, a file or YAML.',
+    description:
+      'Manifests to apply once, when the cluster is created: a directory, a file or YAML. A running cluster refuses other ones.',
     onChange: 'not-kept',
     actions: ['bootstrap-first-server', 'local'],
     valueName: 'PATH|YAML',
@@ -134,10 +140,8 @@ export const rke2Settings = {
     description:
       'Default StorageClass of a new cluster. `local`: directories on the nodes. `ebs`: EBS volumes, deleted with the cluster unless their reclaim policy is Retain. `none`: install your own.',
     onChange: {
-      advice:
-        'only applies to a new cluster. Change the StorageClass with kubectl, or use another cluster-name',
+      advice: 'create a new cluster with another cluster-name, or change the StorageClass with kubectl',
       fixed: true,
-      restricts: (_, old) => old === 'ebs',
     },
     actions: ['provision-nodes', 'bootstrap-first-server', 'local'],
     steps: ['bootstrap-first-server'],
@@ -146,7 +150,7 @@ export const rke2Settings = {
     schema: choice('none', 'aws').prefault('none'),
     description:
       '`none` or `aws`. With `aws`, each LoadBalancer Service gets a load balancer, which is deleted with the cluster. Only for a new cluster.',
-    onChange: { ...NEW_CLUSTER, restricts: (next) => next === 'none' },
+    onChange: NEW_CLUSTER,
     actions: ['provision-nodes', 'bootstrap-first-server', 'local'],
     steps: ['bootstrap-first-server'],
   },

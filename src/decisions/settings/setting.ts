@@ -55,14 +55,14 @@ interface StoredRules {
  */
 type OnChange = 'applied' | 'not-kept' | Unapplied
 
-/** Existing resources keep the old value, and a warning says so. New ones get the new value. */
+/** Existing resources keep the old value. New ones get the new value, and until all have it the setting is pending. */
 export interface Unapplied {
   /** How to apply it by hand. */
   readonly advice: string
-  /** Another value would break the cluster, such as a second range for pods: new resources get the old one too. */
+  /** No part of the cluster can get another value, such as a second range for pods. The run is refused. */
   readonly fixed?: true
-  /** Whether the new value allows less than the old one. The run then fails, because what it forbids would stay possible. */
-  restricts?(next: unknown, old: unknown): boolean
+  /** The value that is in effect while the setting is not set. Giving that value is no change. */
+  implied?(stored: Readonly<Record<string, unknown>>): unknown
   /** RKE2 reads it when it starts, so `upgrade` applies it, which needs it as an input. */
   readonly restarts?: true
   /** For lists, and flags that add something: whether a change is of this kind. A run applies the others. */
@@ -78,7 +78,7 @@ export const NEW_MACHINES = {
   advice: 'existing machines are not changed. Only new machines get the new value',
 } as const
 export const NEW_CLUSTER = {
-  advice: 'only applies to a new cluster. Use another cluster-name',
+  advice: 'create a new cluster with another cluster-name',
   fixed: true,
 } as const
 export const RESTART = {

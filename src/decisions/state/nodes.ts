@@ -40,6 +40,8 @@ export interface ClusterNode {
   readonly subnetId?: string
   /** Ids of an EC2 instance's security groups. */
   readonly securityGroups?: readonly string[]
+  /** The tags of an EC2 instance that are not ours. */
+  readonly userTags?: Readonly<Record<string, string>>
   /** How far answers of EC2's metadata service travel. */
   readonly hopLimit?: number | undefined
   /** Availability zone name: eu-west-1a. */

@@ -24,6 +24,7 @@ import type { Parsed } from '../../runtime/inputs.ts'
 import { thisStep } from '../../runtime/next-step.ts'
 import { measureChange } from '../../verify/measure-change.ts'
 import { publishReport } from '../../verify/publish-report.ts'
+import { readPending } from '../../verify/verify-cluster.ts'
 import { verifyRun } from '../../verify/verify-run.ts'
 import { endVerification } from './end-verification.ts'
 import { type Operation, type Plan, planOperation, type Work } from './operation.ts'
@@ -116,7 +117,12 @@ async function changeAndVerify(
     if (!during) return
     const failed = (await checkChange?.(given)) ?? []
     const verdict = failed.length ? 'fail' : during.verdict
-    const report = { ...during, verdict, findings: [...failed, ...during.findings] }
+    const report = {
+      ...during,
+      ...(await readPending(given)),
+      verdict,
+      findings: [...failed, ...during.findings],
+    }
     return publishReport(report, { ...io, log: io.log.scoped(change.name) }, change.paths)
   }
   // A change may have brought another version.

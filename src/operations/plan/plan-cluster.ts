@@ -14,6 +14,7 @@ import {
 import { allNodes } from '../../decisions/state/nodes.ts'
 import { timeTag } from '../../decisions/state/tags.ts'
 import { chooseMachines } from '../../phases/choose/choose-machines.ts'
+import { findVersionConflict } from '../../phases/choose/choose-version.ts'
 import { findConflictingResources } from '../../phases/choose/conflicting-resources.ts'
 import { lifecycleFor } from '../../phases/machine-lifecycle.ts'
 import { type Estimate, estimateCost } from '../../phases/plan/estimate-cost.ts'
@@ -51,6 +52,8 @@ export interface ClusterPlan {
   readonly strangers: readonly string[]
   /** What the stack does not allow a pull request, a sentence each. */
   readonly overBudget: readonly string[]
+  /** Why `up` would refuse `rke2-version`. */
+  readonly versionConflict?: string
 }
 
 /**
@@ -70,11 +73,12 @@ export async function planCluster(context: Context): Promise<ClusterPlan> {
   const { launches, network } = choice
   const nodes = allNodes(choice.existing)
   const resources = [...others, ...existingMachines(nodes, machineRequests(spec)), ...newMachines(launches)]
-  const [simulated, quotas, calls, refusals] = await Promise.all([
+  const [simulated, quotas, calls, refusals, conflict] = await Promise.all([
     simulateRights(context),
     planQuotas(context, { launches, created: missingResources({ ...choice, spec }, resources) }),
     planPermissions(context, choice, resources),
     planBudget(context, choice),
+    findVersionConflict(context),
   ])
   return {
     version: 1,
@@ -104,5 +108,6 @@ export async function planCluster(context: Context): Promise<ClusterPlan> {
     calls,
     strangers,
     overBudget: refusals.map(({ message, hint }) => `${message} → ${hint}`),
+    ...(conflict && { versionConflict: conflict.message }),
   }
 }

@@ -192,11 +192,12 @@ const describeCall = ({ allowed }: TriedCall) =>
 
 /** What would make a run fail, as far as it could be checked: one sentence for each problem. */
 export function obstaclesOf(
-  plan: Pick<ClusterPlan, 'quotas' | 'calls' | 'rights' | 'strangers' | 'overBudget'>,
+  plan: Pick<ClusterPlan, 'quotas' | 'calls' | 'rights' | 'strangers' | 'overBudget' | 'versionConflict'>,
 ): string[] {
-  const { quotas, calls, rights, strangers, overBudget } = plan
+  const { quotas, calls, rights, strangers, overBudget, versionConflict } = plan
   const denied = 'denied' in rights ? rights.denied : []
   return [
+    ...(versionConflict ? [`${versionConflict}, so only upgrade accepts these settings`] : []),
     ...strangers,
     ...overBudget,
     ...denied.map(

@@ -22,7 +22,7 @@ import { writeTextFile } from '../../runtime/write-fault.ts'
 import { numbered, type Plan, planOperation } from '../frame/operation.ts'
 import { type CostOutput, reportCost } from '../frame/outputs.ts'
 import { scalePlanner } from '../scale/scale.ts'
-import { upPlanner } from '../up/plan-up.ts'
+import { previewPlanner } from '../up/plan-up.ts'
 import { upgradePlanner } from '../upgrade/upgrade.ts'
 import { planCluster } from './plan-cluster.ts'
 import { headlineOf, obstaclesOf, planMarkdown } from './plan-markdown.ts'
@@ -35,7 +35,7 @@ export async function runPlan(
   const log = io.log.scoped('plan')
   const { spec, requested } = readRequest(inputs.given, io.log)
   const opened = openContext(spec, { ...io, log })
-  const { context } = await planOperation(upPlanner, opened, { options: {}, requested })
+  const { context } = await planOperation(previewPlanner, opened, { options: {}, requested })
   const planned = await planCluster(context)
   const commands = await planSteps({ ...opened, log: silentLog }, context, requested)
   const { unapplied = [], expiresAt, formerExpiry } = context.changes ?? {}

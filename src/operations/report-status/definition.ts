@@ -1,18 +1,22 @@
 import * as z from 'zod'
+import type { CommitStatus } from '../../platform/github/commit-status.ts'
 import type { GetOctokit } from '../../platform/github/octokit.ts'
 import type { ActionDefinition } from '../../runtime/define-action.ts'
 
 /** GitHub's state for each of its own, for a cluster's verdict, and for a job's result. A job that did not end has proven nothing. */
-const STATES = {
-  pending: 'pending',
-  success: 'success',
-  failure: 'failure',
-  error: 'error',
-  pass: 'success',
-  fail: 'failure',
-  cancelled: 'error',
-  skipped: 'error',
-} as const
+const STATES = new Map<string, CommitStatus['state']>(
+  Object.entries({
+    pending: 'pending',
+    success: 'success',
+    failure: 'failure',
+    error: 'error',
+    pass: 'success',
+    fail: 'failure',
+    cancelled: 'error',
+    skipped: 'error',
+    timed_out: 'error',
+  } as const),
+)
 
 const expression = (text: string) => `\${{ ${text} }}`
 
@@ -25,13 +29,10 @@ const fromRunner = (text: string) =>
 
 export const reportStatusInputs = z.object({
   state: z
-    .enum(Object.keys(STATES) as (keyof typeof STATES)[], {
-      error: ({ input = '' }) =>
-        `write pending, success, failure or error, or pass the result of a job or the verdict on a cluster; not "${input}"`,
-    })
-    .transform((state) => STATES[state])
+    .string()
+    .prefault('')
     .describe(
-      'The status: `pending`, `success`, `failure` or `error`. Also takes a verdict (`pass`, `fail`) or a job’s result, where `cancelled` and `skipped` become `error`.',
+      'The status: `pending`, `success`, `failure` or `error`. Also takes a verdict (`pass`, `fail`) or a job’s result. Anything else, such as `cancelled` or an empty value, becomes `error`.',
     ),
   context: z
     .string()
@@ -63,7 +64,16 @@ export const reportStatus = (
   icon: 'check-circle',
   inputs: reportStatusInputs,
   outputs: { reported: 'true if the status was set, false if the token is read-only.' },
-  async run({ token, 'target-url': targetUrl, ...status }, { log, output, signal }) {
+  async run({ token, 'target-url': targetUrl, ...given }, { log, output, signal }) {
+    // Refusing it would leave the status pending for ever. An output is empty if its step failed early.
+    const known = STATES.get(given.state)
+    const fault = given.state ? `unknown state "${given.state}"` : 'the run ended without a result'
+    if (!known) log.warning(`state: ${fault}, so ${given.context} is reported as error`)
+    const status = {
+      ...given,
+      state: known ?? 'error',
+      description: given.description || (known ? '' : fault),
+    }
     const { createCommitStatus } = await import('../../platform/github/commit-status.ts')
     const isSet = await createCommitStatus(
       getOctokit(token),

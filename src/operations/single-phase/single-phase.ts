@@ -10,11 +10,7 @@ import { RKE2_FILES } from '../../decisions/settings/rke2-faults.ts'
 import { specOf } from '../../decisions/settings/spec.ts'
 import { inheritBackupKeep } from '../../features/backups/phases/inherit-keep.ts'
 import { passOnImages } from '../../features/container-images/phases/load-images.ts'
-import {
-  type ImagePhases,
-  planImages,
-  withBuiltImages,
-} from '../../features/container-images/phases/with-images.ts'
+import { type ImagePhases, planImages } from '../../features/container-images/phases/with-images.ts'
 import { holdOnFailure } from '../../phases/lifetime/hold.ts'
 import { storeRegistries } from '../../phases/nodes/install-on.ts'
 import { tryEnsurePolicies } from '../../phases/provision/ensure-policies.ts'
@@ -46,6 +42,8 @@ interface PhasePlan extends Plan {
   readonly unused: readonly string[]
   /** Set from this job's provision-nodes to its install-cilium. */
   readonly start: Chain | undefined
+  /** Only install-cilium loads images. */
+  readonly images?: ImagePhases
 }
 
 /** A phase of `up` that follows provision-nodes, as an action. */
@@ -60,24 +58,30 @@ export const singlePhase = (
   tolerates: ['removal', 'drill', 'settings'],
   isShort: () => true,
   async prepare(context, own) {
-    const { timely, ...requested } = await settingsOfStep(context, own, { step: name, env })
+    const { timely, ...requested } = await settingsOfStep(context, own, { step: name, env, given })
     const possible = await keepReplaceable(context, timely, { given, chosen: requested.chosen })
     return inheritBackupKeep(context, { ...requested, unused: await findUnused(context, possible) })
   },
   async plan(context, _, { unused = [] }) {
     const { chain } = findJobCluster(context, env)
     const isStart = chain?.stage === 'provisioned' && !chain.isContinued
-    return { steps: [], unused, start: isStart ? chain : undefined }
+    const images = name === 'install-cilium' && { images: await planImages(context) }
+    return { steps: [], unused, start: isStart ? chain : undefined, ...images }
   },
-  work({ start, unused }, _, io) {
+  work({ start, unused, images }, _, io) {
     const isLast = name === 'install-cilium'
     const { before, after } = AROUND_ROWS[name]
     const { awaitSystem, ending } = lastStep(io)
     const connect = (context: Context) => connectOnRequest(context, io, { given, isStart: Boolean(start) })
     async function runRows(context: Context): Promise<void> {
-      const images = isLast && { images: await planBuiltImages(context) }
       await runPhases([(own) => adaptResources(own, unused), ...before], context)
-      await runStart(context, { action: name, isNew: Boolean(start?.isNew), awaitSystem, connect, ...images })
+      await runStart(context, {
+        action: name,
+        isNew: Boolean(start?.isNew),
+        awaitSystem,
+        connect,
+        ...(images && { images }),
+      })
     }
     // Only the post step that runs first still has the lease, so it is the one to say what a failure has left.
     const noteAge = async () => start && io.note({ existedBefore: !start.isLeftOnFailure })
@@ -85,13 +89,6 @@ export const singlePhase = (
     return { phases: [noteAge, runRows, ...after, passOn], ...(isLast && ending), onFailure: holdOnFailure }
   },
 })
-
-async function planBuiltImages(context: Context): Promise<ImagePhases> {
-  const built = await withBuiltImages(context, (fault) =>
-    context.log.warning(`${fault}, so it is not loaded. Build it, and run ${step('load-images')}`),
-  )
-  return await planImages(built)
-}
 
 /** The network's checks, the roles and the health checks depend on some settings that this step has replaced. */
 async function adaptResources(context: Context, replaced: readonly string[]): Promise<void> {

@@ -1,8 +1,10 @@
 import type { Context } from '../../context/context.ts'
 import { protectedCluster } from '../../context/destroy.ts'
 import { assertLifetimeChosen } from '../../context/resolve-lifetime.ts'
+import { immutableFault } from '../../decisions/settings/desired-settings.ts'
 import type { KnownSettings } from '../../decisions/settings/kept-settings.ts'
 import { PULL_REQUEST_PREFIX } from '../../decisions/setup/repository.ts'
+import { settingsError } from '../../decisions/settings/settings.ts'
 import { clustersIn, NEVER } from '../../decisions/state/expiry.ts'
 import type { ClusterNodes } from '../../decisions/state/nodes.ts'
 import { isTypoOf } from '../../decisions/values/did-you-mean.ts'
@@ -12,6 +14,7 @@ import { inheritBackupKeep } from '../../features/backups/phases/inherit-keep.ts
 import { prepareRestore } from '../../features/backups/phases/prepare-restore.ts'
 import { type ImagePhases, planImages } from '../../features/container-images/phases/with-images.ts'
 import type { CopySource } from '../../features/saves/decisions/saved-cluster.ts'
+import { findVersionConflict } from '../../phases/choose/choose-version.ts'
 import { readSurvivingNodes } from '../../phases/known-clusters.ts'
 import { lifecycleFor } from '../../phases/machine-lifecycle.ts'
 import { assertGroupsDefined } from '../../phases/nodes/start-joining.ts'
@@ -21,6 +24,7 @@ import { isByHand } from '../../platform/github/run-identity.ts'
 import { UserError } from '../../runtime/errors.ts'
 import { settingOf } from '../../runtime/next-step.ts'
 import type { Plan, Planner } from '../frame/operation.ts'
+import { countUnstarted } from '../single-phase/unstarted.ts'
 
 export interface UpPlan extends Plan {
   readonly restore?: Restore | undefined
@@ -31,15 +35,15 @@ export interface UpPlan extends Plan {
   readonly mayDelete: boolean
 }
 
-/** Checks that `up` can run, and finds out whether it restores a backup, starts a copy, or creates or repairs a cluster. */
-export const upPlanner: Planner<unknown, UpPlan> = {
+/** The planner of `up`, for `plan`. It accepts another version than the cluster runs, to show the upgrade. */
+export const previewPlanner: Planner<unknown, UpPlan> = {
   finishes: ['save', 'copy', 'creation', 'removal', 'drill'],
   tolerates: ['settings'],
   mayBeMissing: true,
   prepare: async (context, requested) =>
     inheritBackupKeep(context, await prepareRestore(context, requested), requested.chosen),
   async plan(context, _, { restore, chosen }) {
-    const { changes, copy, log, spec } = context
+    const { changes, copy, spec } = context
     const nodes = await (restore ? context.nodes() : readSurvivingNodes(context))
     await assertMachinesFit(context, nodes)
     if (spec.teardown === 'always' && spec.protect)
@@ -54,10 +58,8 @@ export const upPlanner: Planner<unknown, UpPlan> = {
       await checkName(context, chosen)
     if (spec.backupTo) await assertBucketExists(context)
     const wasRestored = !restore && 'restore-from' in chosen
-    if (wasRestored)
-      log.warning(
-        `nothing is restored, because ${spec.clusterName} was already restored from ${spec.restoreFrom} and keeps its current data`,
-      )
+    if (wasRestored) await assertRestoreUnfinished(context, nodes)
+    if (chosen['balancer-address']) await assertSameAddress(context)
     const isNew = changes?.progress !== 'started'
     const images = await planImages(context)
     assertLifetimeChosen(context)
@@ -75,6 +77,41 @@ function assertProtectable({ protect, instanceProfile, clusterName }: Context['s
         hint: `Nothing was changed. Use a name that does not start with ${PULL_REQUEST_PREFIX}, or leave protect out.`,
       },
     )
+}
+
+/** Checks that `up` can run, and finds out whether it restores a backup, starts a copy, or creates or repairs a cluster. */
+export const upPlanner: Planner<unknown, UpPlan> = {
+  ...previewPlanner,
+  async plan(context, options, requested) {
+    const conflict = await findVersionConflict(context)
+    if (conflict) throw conflict
+    return previewPlanner.plan(context, options, requested)
+  },
+}
+
+/** The first server has the backup's data. @throws UserError unless the run that restored it left machines to join */
+async function assertRestoreUnfinished(context: Context, nodes: ClusterNodes): Promise<void> {
+  const { clusterName, restoreFrom } = context.spec
+  const unstarted = await Promise.all([
+    countUnstarted(context, nodes, 'server'),
+    countUnstarted(context, nodes, 'agent'),
+  ])
+  const message = `${clusterName} was already restored from ${restoreFrom}`
+  if (unstarted.some(Boolean))
+    return context.log.notice(
+      `nothing is restored, because ${message}. This run joins its remaining machines`,
+    )
+  throw new UserError(`restore-from: ${message}, and a restore can only create a new cluster`, {
+    code: 'cluster-exists',
+    hint: 'Nothing was restored or changed. To use or repair the cluster with its current data, leave out restore-from. To restore again, choose another cluster-name.',
+  })
+}
+
+/** The address of a pair of load balancers is in the servers' certificates. */
+async function assertSameAddress({ balancer, spec }: Context): Promise<void> {
+  const host = (await balancer())?.host ?? spec.balancerAddress
+  if (host !== spec.balancerAddress)
+    throw settingsError([immutableFault('balancer-address', `${host} → ${spec.balancerAddress}`)])
 }
 
 /** @throws UserError if the settings don't fit the machines that exist */

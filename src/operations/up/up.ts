@@ -1,4 +1,4 @@
-import { hashSetting } from '../../context/chain.ts'
+import { hashSettings } from '../../context/chain.ts'
 import type { Context } from '../../context/context.ts'
 import { names } from '../../decisions/state/names.ts'
 import { holdOnFailure } from '../../phases/lifetime/hold.ts'
@@ -26,7 +26,7 @@ export const up: Operation<Parsed<Verification>, UpPlan, CostOutput | 'kubeconfi
     const noteSettings = async ({ changes, spec }: Context) =>
       io.isWholeJob ||
       updateJobCluster(io.env, spec.clusterName, {
-        seen: Object.entries(changes?.chosen ?? {}).map(hashSetting),
+        seen: hashSettings(changes?.chosen ?? {}, inputs.given),
       })
     const connect = (context: Context) => openApiAccess(context, io)
     const { awaitSystem, ending } = lastStep(io)

@@ -5,6 +5,7 @@ import { resolveVersion } from '../../context/resolve-version.ts'
 import { describeSteps, nodesOf, upgradePlan } from '../../decisions/machines/upgrade-plan.ts'
 import { type ConfigChange, configChanges } from '../../decisions/node-config/config-change.ts'
 import { settingStatements } from '../../decisions/permissions/node-policy.ts'
+import { withoutOutdated } from '../../decisions/settings/applied-record.ts'
 import { policySettings } from '../../decisions/settings/server-policies.ts'
 import type { ClusterNode, Role } from '../../decisions/state/nodes.ts'
 import { compareVersions } from '../../decisions/values/compare-versions.ts'
@@ -100,7 +101,8 @@ export const upgrade: Operation<
         ? work()
         : runBeside(work, inputs.run, { ...io, env, signal: io.deferred.given })
       ).then(() => io.output('rke2-version', plan.version))
-    if (!plan.steps.length) return { phases: [...first, settle], aroundChange, verify: inputs }
+    if (!plan.steps.length)
+      return { phases: [...first, (context) => settle(context, false)], aroundChange, verify: inputs }
     return {
       phases: [
         ...first,
@@ -119,7 +121,7 @@ export const upgrade: Operation<
         versions: { running: plan.running, to: plan.version, restarts: plan.steps.flatMap(nodesOf).length },
         phases: [
           { name: 'upgrade', run: (context) => upgradeNodes(context, plan, io.deferred) },
-          settle,
+          (context) => settle(context, inputs.restart),
           renewKubeconfig,
         ],
       },
@@ -221,10 +223,12 @@ async function allowSettings(context: Context): Promise<void> {
 }
 
 /** Once all nodes have the new settings: takes away what only the old ones needed, and stores the new ones. */
-async function settle(context: Context): Promise<void> {
+async function settle(context: Context, hasRestartedAll: boolean): Promise<void> {
   const { changes } = context
   if (changes && changesRights(context))
     await tryEnsurePolicies({ ...context, changes: { ...changes, formers: [] } })
-  await storeSettings(context, changes?.afterRestart)
+  const text = changes?.afterRestart
+  // Users edit registries.yaml on existing nodes themselves, and then restart them all.
+  await storeSettings(context, text && hasRestartedAll ? withoutOutdated(text, 'registries') : text)
   await ensureHopLimit(context)
 }

@@ -78,7 +78,9 @@ async function verifyOwn(
 ): Promise<void> {
   const { env } = io
   if (!io.isWholeJob) noteUserSettings(opened.spec.clusterName, inputs.given, env)
-  const requested = io.isWholeJob ? given : await settingsOfStep(opened, given, { step: 'verify-ha', env })
+  const requested = io.isWholeJob
+    ? given
+    : await settingsOfStep(opened, given, { step: 'verify-ha', env, given: inputs.given })
   const context = await withStoredSettings(opened, requested)
   const { chain } = findJobCluster(context, env)
   // A role that only verifies can't read the settings, and may neither hold the cluster nor move its expiry.

@@ -5,6 +5,7 @@ import { BACKSTOP_SECONDS } from '../../decisions/state/expiry.ts'
 import { timeTag } from '../../decisions/state/tags.ts'
 import { isShortSecret } from '../../decisions/values/redact-values.ts'
 import { writeYaml } from '../../decisions/values/write-yaml.ts'
+import { assertNotLatest } from '../../features/container-images/phases/check-images.ts'
 import { findImageSources } from '../../features/container-images/platform/image-sources.ts'
 import { configForRunner } from '../../features/local/decisions/config-for-runner.ts'
 import { jobFiles } from '../../platform/github/job-files.ts'
@@ -28,7 +29,9 @@ export async function prepareJob(
   prepareSecrets(call, io)
   const { written, settings } = readCallConfig(config)
   // No step of these workflows builds an image before install-cilium.
-  for (const source of await findImageSources(settings.images ?? [], { log, signal })) source.close()
+  const images = await findImageSources(settings.images ?? [], { log, signal })
+  assertNotLatest(images)
+  for (const source of images) source.close()
   const deadline = clock.now() + COMMAND_ENDS_MS
   output('deadline', timeTag(deadline))
   // Only cluster-local has a speed, and its cluster ends with the job.

@@ -1,10 +1,13 @@
 import type { Context } from '../../context/context.ts'
 import { hasStarted } from '../../context/progress.ts'
 import { resolveVersion } from '../../context/resolve-version.ts'
+import { askServers } from '../../context/running-versions.ts'
 import { unknownRelease } from '../../decisions/rke2/rke2-releases.ts'
 import type { ClusterNodes } from '../../decisions/state/nodes.ts'
-import { isOlder } from '../../decisions/values/compare-versions.ts'
+import { compareVersions, isOlder } from '../../decisions/values/compare-versions.ts'
 import { excludes } from '../../decisions/values/version.ts'
+import { runningNodes } from '../../platform/nodes/upgrade-scripts.ts'
+import { distinct } from '../../runtime/distinct.ts'
 import { UserError } from '../../runtime/errors.ts'
 import { settingOf, step } from '../../runtime/next-step.ts'
 import { assertCiliumStarts, assertSettingsKnown, assertStartFits } from './validate-for-version.ts'
@@ -46,13 +49,43 @@ async function findVersion(context: Context, { servers, agents }: ClusterNodes):
     log.info(
       `${spec.clusterName} stays on RKE2 ${known}, because rke2-version ${asked} only selects the version of a new cluster. To upgrade, run ${step('upgrade', { 'rke2-version': asked })}`,
     )
-  if (!excludes(asked, known)) return known
-  if (!(await hasStarted(context))) throw launchedForAnother(spec, known)
-  const advice = isOlder(asked.includes('+') ? asked : `${asked}.0+rke2r1`, known)
-    ? `RKE2 can’t be downgraded, so set ${settingOf('rke2-version', known)}`
-    : `to upgrade it, run ${step('upgrade', { 'rke2-version': asked })}`
-  log.warning(`${spec.clusterName} runs RKE2 ${known}, so rke2-version ${asked} was not applied: ${advice}`)
+  if (excludes(asked, known) && !(await hasStarted(context))) throw launchedForAnother(spec, known)
   return known
+}
+
+/** The error for a minor or exact `rke2-version` that not all machines of an existing cluster run; undefined if they do. */
+export async function findVersionConflict(context: Context): Promise<UserError | undefined> {
+  const { changes, copy, spec } = context
+  const asked = spec.rke2Version
+  if (copy || !asked.startsWith('v')) return undefined
+  const nodes = await context.nodes()
+  const launched = nodes.servers.flatMap(({ rke2Version }) => rke2Version || [])
+  if (changes?.progress !== 'started') {
+    const other = launched.find((version) => excludes(asked, version))
+    return other ? launchedForAnother(spec, other) : undefined
+  }
+  // After an interrupted upgrade, only the agents may be behind.
+  const [running] = await askServers(context, nodes, runningNodes())
+  const ofAgents = (running?.groups ?? []).filter(({ names }) =>
+    nodes.agents.some(({ name }) => names.includes(name)),
+  )
+  const versions = distinct([...launched, ...ofAgents.flatMap(({ version }) => version || [])]).toSorted(
+    compareVersions,
+  )
+  const newest = versions.at(-1)
+  if (!newest || !versions.some((version) => excludes(asked, version))) return undefined
+  const isDowngrade =
+    excludes(asked, newest) && isOlder(asked.includes('+') ? asked : `${asked}.0+rke2r1`, newest)
+  const advice = isDowngrade
+    ? `RKE2 can’t be downgraded, so set ${settingOf('rke2-version', newest)}`
+    : `To upgrade the cluster, run ${step('upgrade', { 'rke2-version': asked })}`
+  return new UserError(
+    `rke2-version: ${spec.clusterName} runs RKE2 ${versions.join(' and ')}, not ${asked}`,
+    {
+      code: 'version-mismatch',
+      hint: `Nothing was changed. ${advice}. To use or repair the cluster as it is, leave out rke2-version.`,
+    },
+  )
 }
 
 const launchedForAnother = (spec: Context['spec'], known: string) => {

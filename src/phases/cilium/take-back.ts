@@ -2,6 +2,7 @@ import type { Context } from '../../context/context.ts'
 import { storeSettings } from '../../context/resolve-settings.ts'
 import { ciliumSettings } from '../../decisions/cilium/cilium-settings.ts'
 import { ciliumValuesHash } from '../../decisions/cilium/cilium-values.ts'
+import { readApplied, withApplied } from '../../decisions/settings/applied-record.ts'
 import { parseStored, settingsText } from '../../decisions/settings/kept-settings.ts'
 import { allOf } from '../../runtime/all-of.ts'
 import { attempt } from '../../runtime/attempt.ts'
@@ -43,7 +44,8 @@ export async function takeBack(
     const stored = { ...settings, hubble, wireguard, 'cilium-values': ciliumValues }
     // A failure to store must not keep the network down.
     const restored = install({ ...context, spec: { ...spec, ...earlier } })
-    await allOf([restored, changes && storeSettings(context, settingsText(stored, pending))])
+    const text = withApplied(settingsText(stored, pending), readApplied(changes?.after))
+    await allOf([restored, changes && storeSettings(context, text)])
   } catch (second) {
     const message = 'Cilium’s new values could not be taken back, for the reason below'
     return new AggregateError([error, new UserError(message, { code: 'cilium-not-taken-back' }), second])

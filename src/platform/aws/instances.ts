@@ -8,6 +8,7 @@ import {
 } from '@aws-sdk/client-ec2'
 import type { ClusterNode } from '../../decisions/state/nodes.ts'
 import { nodeOfTags, type Tags } from '../../decisions/state/tags.ts'
+import { userTagsIn } from '../../decisions/state/user-tags.ts'
 import { batches } from '../../runtime/batches.ts'
 import { systemClock } from '../../runtime/clock.ts'
 import { awsCode, ignoreErrors } from './errors.ts'
@@ -126,6 +127,7 @@ export function toInstance(instance: Instance): TaggedInstance {
     ...fromTags,
     ...machine,
     ...access,
+    userTags: userTagsIn(tags),
     launchedAt: firstLaunchedAt,
     ...(spot && { spot }),
   }

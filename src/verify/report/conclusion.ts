@@ -118,6 +118,7 @@ export function caveatsOf(report: Report): string[] {
       'missing',
       findings.flatMap(({ missing = [] }) => missing),
     ),
+    ...caveatOf('pending', report.pendingSettings ?? []),
     ...caveatOf('warnings', seriousWarnings(findings)),
   ]
 }

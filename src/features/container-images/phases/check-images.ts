@@ -5,6 +5,7 @@ import { ignoreErrors } from '../../../platform/aws/errors.ts'
 import { listObjects } from '../../../platform/aws/s3.ts'
 import { sourceFor } from '../../../platform/machines/find-machines.ts'
 import { allOf } from '../../../runtime/all-of.ts'
+import { distinct } from '../../../runtime/distinct.ts'
 import { throwAll, UserError } from '../../../runtime/errors.ts'
 import { findMismatches, type PlatformMismatch } from '../decisions/choose-platforms.ts'
 import { archiveFolder } from '../decisions/loaded-images.ts'
@@ -13,14 +14,23 @@ import { findImageSources, type ImageSource } from '../platform/image-sources.ts
 /** Opens the items of the input `images`. @throws UserError for each that is missing or broken, and if `images-bucket` does not exist */
 export async function openImages(context: Context): Promise<ImageSource[]> {
   const [sources] = await allOf([findImageSources(context.spec.images, context), assertBucketExists(context)])
-  const latest = sources
-    .flatMap(({ known }) => known.map(({ name }) => name))
-    .filter((name) => name.endsWith(':latest'))
-  if (latest.length)
-    context.log.warning(
-      `Kubernetes pulls the latest tag from the registry, even if the node has the image: ${[...new Set(latest)].map(shortImageName).join(', ')}. Use another tag, or set imagePullPolicy: IfNotPresent`,
-    )
+  assertNotLatest(sources)
   return sources
+}
+
+/** By default, pods would run the registry's build of such an image, and a test of it would pass. Closes the sources if it throws. */
+export function assertNotLatest(sources: readonly ImageSource[]): void {
+  const names = sources.flatMap(({ known }) => known.map(({ name }) => shortImageName(name)))
+  const latest = distinct(names.filter((name) => name.endsWith(':latest')))
+  if (!latest.length) return
+  for (const source of sources) source.close()
+  throw new UserError(
+    `images: pods would not run your build of ${latest.join(', ')}, because Kubernetes pulls the tag latest from a registry even if the node has the image`,
+    {
+      code: 'image-tag-latest',
+      hint: 'Nothing was changed. Build the image with another tag, such as shop:pr, and use that tag in images and in your pods. Leave the tag latest out of an archive.',
+    },
+  )
 }
 
 /**

@@ -61,8 +61,7 @@ const awaitFirstMachine = (context: Context) =>
   })
 
 /**
- * Leaves out the images that this machine doesn't have. A step between the six actions may build them, and workflows from before
- * these actions loaded images may name some that never exist here.
+ * Leaves out the images that this machine doesn't have, because a step before install-cilium may build them.
  * @param report gets a line for each
  */
 export async function withBuiltImages(context: Context, report: (fault: string) => void): Promise<Context> {
