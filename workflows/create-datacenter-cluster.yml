@@ -16,8 +16,9 @@ on:
         options: [create, delete]
         default: create
       balancer-address:
-        description: Address of the API, an unused IPv4 address in the load balancers' network, such as 192.168.10.5. Empty for an existing cluster
+        description: Address of the API, an unused IPv4 address in the load balancers' network
         type: string
+        default: 192.168.10.5
       servers:
         description: Servers (control plane and etcd). default is 3, or as many as the cluster has
         type: choice

@@ -65,18 +65,12 @@ const REPORTED: Changes = {
   'volume-size': ['50', LISTED],
   image: ['ubuntu-22.04', LISTED],
   'baked-image': ['false', LISTED],
-  'load-balancer': ['internet-facing', LISTED],
   'allowed-cidrs': ['203.0.113.0/24', inGroups('203.0.113.0/24')],
   'tls-san': ['api.example.com', LISTED],
-  'vpc-cidr': ['10.50.0.0/16', LISTED],
   'create-endpoints': ['true', /create-endpoints: none are created/],
   'min-zones': ['2', LISTED],
   network: ['wan', LISTED],
-  'health-check': ['classic', LISTED],
-  'cluster-cidr': ['10.44.0.0/16', LISTED],
-  'service-cidr': ['10.45.0.0/16', LISTED],
   tags: ['team=shop', LISTED],
-  'iam-path': ['/team/', LISTED],
   'rke2-version': ['latest', /rke2-version latest .*upgrade shop --rke2-version latest/],
   'server-taints': ['none', LISTED],
   'server-labels': ['team=shop', LISTED],
@@ -87,30 +81,37 @@ const REPORTED: Changes = {
   'rke2-agent-config': ['{kubelet-arg: [max-pods=200]}', LISTED],
   registries: ['{mirrors: {docker.io: {endpoint: [https://mirror.example]}}}', LISTED],
   'audit-policy': ['{apiVersion: audit.k8s.io/v1, kind: Policy, rules: [{level: Metadata}]}', LISTED],
-  manifests: ['{apiVersion: v1, kind: Namespace, metadata: {name: shop}}', /manifests are only applied when/],
-  storage: ['ebs', LISTED],
-  'cloud-provider': ['aws', LISTED],
   'backup-keep': ['5', /backup-keep has no effect without backup-to/],
 }
 
 /** These don't go with some of the others. */
 const REPORTED_TOO: Changes = {
-  balancer: ['none', LISTED],
-  isolate: ['true', LISTED],
   'security-group-ids': ['sg-0123456789abcdef0', LISTED],
   protect: ['true', ({ daysLeft }) => daysLeft().every((days) => days > 1000)],
 }
 
 const ON_OWN_MACHINES: Changes = {
+  'balancer-address': ['192.168.10.5', /balancer-address: the cluster keeps 192.168.10.7/],
   topology: ['datacenter', isStored('topology', 'datacenter')],
   'small-machines': ['warn', isStored('small-machines', 'warn')],
-  'machine-network': ['192.168.0.0/16', LISTED],
-  'balancer-address': ['192.168.10.6', /balancer-address: the cluster keeps 192.168.10.5/],
   'balancer-timeout': ['2h', ({ account }) => has(account.sent, '7200')],
 }
 
+const REFUSED_ON_OWN_MACHINES = { 'machine-network': '192.168.0.0/16', 'balancer-address': '192.168.10.6' }
+
 /** The run changes nothing. */
 const REFUSED: Changes = {
+  'load-balancer': ['internet-facing', /load balancer needs the ranges/],
+  'vpc-cidr': ['10.50.0.0/16', /vpc-cidr: a running cluster/],
+  'health-check': ['classic', /health-check: a running cluster/],
+  'cluster-cidr': ['10.44.0.0/16', /cluster-cidr: a running cluster/],
+  'service-cidr': ['10.45.0.0/16', /service-cidr: a running cluster/],
+  'iam-path': ['/team/', /iam-path: a running cluster/],
+  storage: ['ebs', /storage: a running cluster/],
+  'cloud-provider': ['aws', /cloud-provider: a running cluster/],
+  balancer: ['nlb', /balancer: a running cluster/],
+  isolate: ['true', /isolate: a running cluster/],
+  manifests: ['{apiVersion: v1, kind: Namespace, metadata: {name: shop}}', /manifests: a running cluster/],
   'permissions-boundary': [
     'arn:aws:iam::123456789012:policy/limit',
     /permissions-boundary: a running cluster/,
@@ -156,7 +157,7 @@ async function ignoredBy(played: Played, changes: Changes): Promise<string[]> {
 
 test('every setting is in a table', () => {
   // images.test.ts loads images into a running cluster.
-  const tables = { ...APPLIED, ...APPLIED_TOO, ...REPORTED, ...REPORTED_TOO, ...ON_OWN_MACHINES, ...REFUSED }
+  const tables = { ...APPLIED, ...APPLIED_TOO, ...REPORTED, ...REPORTED_TOO, ...ON_OWN_MACHINES, ...REFUSED, ...REFUSED_ON_OWN_MACHINES }
   expect(new Set([...Object.keys(tables), ...OF_THE_RUN, 'images'])).toEqual(new Set(Object.keys(entries)))
 })
 
@@ -182,8 +183,10 @@ test('a cluster on own machines gets each setting, or the run says why not', asy
   await played.ok(`invite ${site}`)
   for (const [at, role] of (['server', 'balancer', 'balancer'] as const).entries())
     await played.joinOwn({ cluster: 'shop', role, hostname: `${role}-${at}` })
-  await played.ok(`up ${site} --balancer-address 192.168.10.5 --checks api`)
+  await played.ok(`up ${site} --balancer-address 192.168.10.7 --checks api`)
   expect(await ignoredBy(played, ON_OWN_MACHINES)).toEqual([])
+  for (const [name, value] of Object.entries(REFUSED_ON_OWN_MACHINES))
+    await played.refused(`up shop --${name} ${value}`, 'settings-invalid', `${name}: a running cluster`)
 })
 
 test('the other settings are refused by name', async () => {
@@ -196,7 +199,7 @@ test('the other settings are refused by name', async () => {
   expect(machines()).toEqual(before)
 })
 
-test('new registries are reported once, also by plan, and reach the next node', async () => {
+test('new registries are reported, also by plan, and reach the next node', async () => {
   const { ok, account } = await running()
   const option = "--registries '{configs: {a.example: {auth: {username: ci, password: hunter2}}}}'"
   for (const command of ['plan', 'up']) {
@@ -204,7 +207,7 @@ test('new registries are reported once, also by plan, and reach the next node', 
     expect(text).toMatch(/registries: only nodes that join from now on/)
     expect(text).not.toContain('hunter2')
   }
-  expect((await ok(`up shop ${option}`)).text).not.toContain('registries')
+  expect((await ok(`up shop ${option}`)).text).toContain('pending: registries')
   const { scripts } = await ok('scale shop --agents 2')
   expect(has(scripts, '/rke2-action/shop/registries')).toBe(true)
   expect((await ok(`up shop --config 'registries: ""'`)).text).toMatch(/registries: only nodes/)

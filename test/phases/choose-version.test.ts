@@ -18,8 +18,8 @@ test.each([
   expect(excludes(version, 'v1.35.4+rke2r1')).toBe(answer)
 })
 
-test('another version than that of the machines is an error until they run a cluster, then a warning', async () => {
-  const { context, contextOf, lines } = await fakeCluster({ servers: 1, agents: 0, 'min-zones': 1 })
+test('another version than that of the machines is an error, and a running cluster keeps its own', async () => {
+  const { context, contextOf } = await fakeCluster({ servers: 1, agents: 0, 'min-zones': 1 })
   await provisionNodes.run(context)
   const other = contextOf({ 'rke2-version': 'v1.36.3+rke2r1' })
   const choose = async () => chooseVersion(other, await other.nodes())
@@ -35,25 +35,6 @@ test('another version than that of the machines is an error until they run a clu
     tags: {},
   })
   expect(await choose()).toBe('v1.35.4+rke2r1')
-  expect(lines.filter((line) => line.startsWith('warning'))).toEqual([
-    expect.stringContaining(
-      'pr-42 runs RKE2 v1.35.4+rke2r1, so rke2-version v1.36.3+rke2r1 was not applied: to upgrade it, run upgrade with rke2-version: v1.36.3+rke2r1',
-    ),
-  ])
-  for (const version of ['v1.34', 'v1.35.3+rke2r1', 'v1.36']) {
-    const asked = contextOf({ 'rke2-version': version })
-    await chooseVersion(asked, await asked.nodes())
-  }
-  expect(
-    lines
-      .filter((line) => line.startsWith('warning'))
-      .map((line) => line.split('applied: ')[1])
-      .slice(1),
-  ).toEqual([
-    'RKE2 can’t be downgraded, so set rke2-version: v1.35.4+rke2r1',
-    'RKE2 can’t be downgraded, so set rke2-version: v1.35.4+rke2r1',
-    'to upgrade it, run upgrade with rke2-version: v1.36',
-  ])
 })
 
 test.each([

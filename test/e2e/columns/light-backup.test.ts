@@ -33,7 +33,7 @@ async function act(action: string, name: string, inputs: Record<string, string> 
   return log
 }
 
-/** Also runs it again: that must neither restore again nor replace a machine, and say so. @returns the log of the first run */
+/** Also runs it again: that must be refused, and change nothing. @returns the log of the first run */
 async function restoreTwice(name: string, inputs: Record<string, string>): Promise<string> {
   const state = async () => [
     await machines(cloud),
@@ -41,10 +41,7 @@ async function restoreTwice(name: string, inputs: Record<string, string>): Promi
   ]
   const first = await act('cluster', name, inputs)
   const before = await state()
-  const second = await act('cluster', name, inputs)
-  expect(second.split('\n').filter((line) => /^::warning(?!.*the only server fails)/.test(line))).toEqual([
-    expect.stringContaining(`nothing is restored, because ${name} was already restored from`),
-  ])
+  await expect(act('cluster', name, inputs)).rejects.toThrow(`${name} was already restored from`)
   expect(await state()).toEqual(before)
   return first
 }

@@ -43,14 +43,23 @@ test('an interrupted restore is named by the others, finished by itself, and not
   expect(machines()[0].ca).toBe(data)
 })
 
-test('the restore test with the name of a restored cluster deletes nothing, and a second restore says that it restores nothing', async () => {
+test('the restore test with the name of a restored cluster deletes nothing, and a second restore is refused', async () => {
   const { ok, refused } = await lost('shop-server-1', 'shop-agent-1')
   await ok('down shop')
   await ok(`${REPLACE} --balancer none`)
   await refused('up shop --restore-from s3://acme/shop --teardown always', 'cluster-exists', 'restored from')
-  const { text } = await ok(REPLACE)
-  expect(text).toMatch(/nothing is restored/)
-  expect(text).not.toMatch(/restored in/)
+  await refused(REPLACE, 'cluster-exists', 'already restored', 'leave out restore-from')
+  await ok('up shop --isolate=false')
+})
+
+test('a restore that was interrupted before its agents joined is finished by the same command', async () => {
+  const { ok, run, machines, data } = await lost('shop-server-1', 'shop-agent-1')
+  await run(REPLACE, { signal: 'SIGKILL', at: /join-agent/ })
+  expect((await ok(REPLACE)).text).toContain('joins its remaining machines')
+  expect(machines().map(({ ca, isReady }) => [ca, isReady])).toEqual([
+    [data, true],
+    [data, true],
+  ])
 })
 
 test.each(['upgrade shop --restart', 'recover shop --confirm shop'])(

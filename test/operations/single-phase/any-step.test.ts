@@ -35,12 +35,14 @@ describe.each(SETTINGS.filter((name) => casesOf(name).length))('%s', (name) => {
   test.each(casesOf(name))('on %s, in %s', async (step, layout) => {
     root ??= run('cluster', [['cluster']])
     const expected = await root
-    const { cluster, warnings } = await run(step, LAYOUTS[layout])
-    const named = warnings.flatMap((line) => advice.exec(line)?.[2] ?? [])
+    const { cluster, warnings, refusal } = await run(step, LAYOUTS[layout])
+    const named = [...warnings, refusal].flatMap((line) => advice.exec(line)?.[2] ?? [])
     const isLate = SIX.indexOf(step) > SIX.indexOf(stepOf(name))
     // It is no setting of the cluster, but what to expect of it.
     if (step === 'verify-ha' && entries[name].actions.includes(step)) return expect(named).toEqual([])
     const isHandedOver = layout === 'six jobs' && !['all', stepOf(name)].includes(step) && named.length > 0
+    // No later job can tell whether an earlier one was given a setting that the cluster doesn't store.
+    if (isLate && layout === 'one job') expect(cluster).toEqual({ refused: 'setting-too-late' })
     if (isLate || isHandedOver) return expect(named).toEqual([stepOf(name)])
     if (name === 'teardown') return expect(warnings[0]).toContain('set the step’s input teardown to config')
     expect(cluster).toEqual(expected.cluster)

@@ -163,12 +163,13 @@ export async function startWith(name, step, jobs, program?) {
     for (const job of jobs)
       if (!results.at(-1)?.exitCode) results.push(await played.run(`uses ${job.join('+')} shop ${options}`))
   })
-  const { exitCode, errors } = results.at(-1)
+  const { exitCode, errors, text } = results.at(-1)
   const warnings = results.flatMap(({ text }) =>
     text.split('\n').filter((line) => line.startsWith('::warning')),
   )
   return {
     warnings,
+    refusal: exitCode ? (text.split('\n').findLast((line) => line.startsWith('::error')) ?? '') : '',
     cluster: exitCode ? { refused: errors[0]?.code } : describeCluster(played, results, name),
   }
 }

@@ -5,11 +5,10 @@ const FIVE = 'provision-nodes+bootstrap-first-server+join-servers+join-agents+in
 const REST = FIVE.replace('provision-nodes+', '')
 const provisioned = () => after('uses provision-nodes shop --agents 1')
 
-test('a late ttl is not stored, and the step names provision-nodes', async () => {
-  const { ok, account } = await provisioned()
-  const { text } = await ok("uses bootstrap-first-server shop --config '{ttl: 30d, protect: true}'")
-  expect(text).toMatch(/::warning.*Give ttl, protect to provision-nodes/)
-  expect(text).not.toContain('new setting')
+test('a late ttl is refused, and the step names provision-nodes', async () => {
+  const { refused, account } = await provisioned()
+  const line = "uses bootstrap-first-server shop --config '{ttl: 30d, protect: true}'"
+  await refused(line, 'setting-too-late', 'Give ttl, protect to provision-nodes')
   expect(JSON.parse(account.readParameter('/rke2-action/settings.shop/1')).ttl).toBe('4h')
 })
 
@@ -22,19 +21,19 @@ test('before a node has started, an input replaces config without an unfinished 
   expect(machines()[0].config).toMatchObject({ debug: true, 'node-label': ['a=2'] })
 })
 
-test('a range on bootstrap-first-server is checked against the VPC, and a running cluster keeps its own', async () => {
-  const { ok, refused, machines } = await provisioned()
+test('a range on bootstrap-first-server is checked against the VPC, and a running cluster refuses another', async () => {
+  const { ok, refused } = await provisioned()
   await refused('uses bootstrap-first-server shop --cluster-cidr 172.31.0.0/16', 'cidr-overlap')
   await ok('uses bootstrap-first-server shop')
-  const { text } = await ok('uses bootstrap-first-server+join-servers shop --cluster-cidr 10.142.0.0/16')
-  expect(text).toContain('only applies to a new cluster')
-  expect(machines().at(-1).config['cluster-cidr']).toBe('10.42.0.0/16')
+  await refused('uses bootstrap-first-server shop --cluster-cidr 10.142.0.0/16', 'settings-invalid', 'cluster-cidr')
+  await refused('uses join-servers shop --cluster-cidr 10.142.0.0/16', 'setting-too-late', 'cluster-cidr')
 })
 
-test('an image may be built after provision-nodes, or after install-cilium', async () => {
-  const { ok, directory, machines } = await start()
+test('an image may be built after provision-nodes, but install-cilium refuses a missing one', async () => {
+  const { ok, refused, directory, machines } = await start()
   const config = `--all:config 'images: ${directory}/first.tar'`
-  expect((await ok(`uses ${FIVE} shop ${ONE} ${config}`)).text).toMatch(/::warning.*first.tar.*load-images/)
+  await ok(`uses ${FIVE.replace('+install-cilium', '')} shop ${ONE} ${config}`)
+  await refused(`uses install-cilium shop ${config}`, 'file-missing', 'first.tar')
   await ok("uses install-cilium shop --config '{ images: ./first.tar }'")
   expect(machines().map(({ image }) => Boolean(image))).toEqual([true, true])
 })
@@ -98,9 +97,24 @@ test('a shared config does not undo a range that an input of provision-nodes has
   expect(machines().at(-1).config['cluster-cidr']).toBe('10.152.0.0/16')
 })
 
-test('another value on a later step warns, also if the cluster does not store the setting', async () => {
-  const { text } = await (await start()).ok(
-    `uses ${FIVE} shop ${ONE} --logs-of shop --join-agents:config 'logs-of: data'`,
-  )
-  expect(text).toContain('Give logs-of to provision-nodes')
+test('a shared config is not late with the values that inputs of provision-nodes have overridden', async () => {
+  const { ok, machines } = await start()
+  const config = "--all:config '{rke2-version: v1.34, volume-size: 40, logs-of: data}'"
+  const { text } = await ok(`uses ${FIVE} shop ${ONE} --rke2-version v1.35 --volume-size 50 --logs-of shop ${config}`)
+  expect(text).not.toContain('can’t apply')
+  expect(machines().map(({ volumeSize }) => volumeSize)).toEqual([50, 50])
+})
+
+test('another value on a later step is refused, also if the cluster does not store the setting', async () => {
+  const { run } = await start()
+  const result = await run(`uses ${FIVE} shop ${ONE} --logs-of shop --join-agents:config 'logs-of: data'`)
+  expect(result).toFailWith('setting-too-late', 'Give logs-of to provision-nodes')
+})
+
+test('a later job accepts what an earlier one may have had, and a ttl that was extended since', async () => {
+  const { ok, wait } = await running()
+  await ok('up shop --ttl 10h --checks api')
+  await wait('7h')
+  const { text } = await ok("uses verify-ha shop --checks api --config '{logs-of: shop, ttl: 4h}'")
+  expect(text).toMatch(/::warning.*Give logs-of to provision-nodes/)
 })

@@ -18,12 +18,11 @@ test('balancer: none creates no load balancer, and opens the API of the servers 
   expect(cidrs).toContain('172.31.0.0/16')
 })
 
-test('a cluster keeps the balancer that it was created with, and a run that asks for another says so', async () => {
-  const { nextRun, world, lines } = await fakeCluster()
+test('a cluster keeps the balancer that it was created with, and a run that asks for another is refused', async () => {
+  const { nextRun, world } = await fakeCluster()
   await provisionNodes.run(await nextRun(ONE))
-  await provisionNodes.run(await nextRun({ ...ONE, balancer: 'nlb' }))
+  await expect(nextRun({ ...ONE, balancer: 'nlb' })).rejects.toFailWith('settings-invalid', 'none → nlb')
   expect(world.loadBalancers.size).toBe(0)
-  expect(lines.join('\n')).toMatch(/warning .*not applied:\n {2}balancer: /)
 })
 
 test('the plan names no load balancer', async () => {
