@@ -187,7 +187,7 @@ inputs:
     description: "Hop limit of the instance metadata service. At 1, only host-network pods can get a node’s AWS credentials. Above 1, any pod can, and a server’s credentials give admin access to the cluster. Default: 1."
     required: false
   rke2-version:
-    description: "RKE2 version: `stable`, `latest`, a minor version (v1.35), or an exact one (v1.35.4+rke2r1). v1.35.4 means v1.35.4+rke2r1. Default: stable."
+    description: "RKE2 version: `stable`, `latest`, a minor version (v1.35), or an exact one (v1.35.4+rke2r1). v1.35.4 means v1.35.4+rke2r1. An existing cluster must already run a minor or exact version. Default: stable."
     required: false
   channel-url:
     description: "URL of RKE2’s release channels. Default: https://update.rke2.io/v1-release/channels."
@@ -226,7 +226,7 @@ inputs:
     description: "Pod Security Standard for unlabelled namespaces: `privileged`, `baseline` or `restricted`. Also takes an admission configuration, as YAML or a file path. Default: `privileged`, or `restricted` with RKE2’s CIS profile."
     required: false
   manifests:
-    description: "Manifests to apply once, when the cluster is created: a directory, a file or YAML."
+    description: "Manifests to apply once, when the cluster is created: a directory, a file or YAML. A running cluster refuses other ones."
     required: false
   storage:
     description: "Default StorageClass of a new cluster. `local`: directories on the nodes. `ebs`: EBS volumes, deleted with the cluster unless their reclaim policy is Retain. `none`: install your own. Default: local."

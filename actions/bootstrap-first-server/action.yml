@@ -73,7 +73,7 @@ inputs:
     description: "Pod Security Standard for unlabelled namespaces: `privileged`, `baseline` or `restricted`. Also takes an admission configuration, as YAML or a file path. Default: `privileged`, or `restricted` with RKE2’s CIS profile."
     required: false
   manifests:
-    description: "Manifests to apply once, when the cluster is created: a directory, a file or YAML."
+    description: "Manifests to apply once, when the cluster is created: a directory, a file or YAML. A running cluster refuses other ones."
     required: false
   storage:
     description: "Default StorageClass of a new cluster. `local`: directories on the nodes. `ebs`: EBS volumes, deleted with the cluster unless their reclaim policy is Retain. `none`: install your own. Default: local."

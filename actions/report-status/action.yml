@@ -7,8 +7,9 @@ branding:
   color: blue
 inputs:
   state:
-    description: "The status: `pending`, `success`, `failure` or `error`. Also takes a verdict (`pass`, `fail`) or a job’s result, where `cancelled` and `skipped` become `error`."
-    required: true
+    description: "The status: `pending`, `success`, `failure` or `error`. Also takes a verdict (`pass`, `fail`) or a job’s result. Anything else, such as `cancelled` or an empty value, becomes `error`."
+    required: false
+    default: ""
   context:
     description: Name of the status. Use the same name at the start and the end.
     required: false

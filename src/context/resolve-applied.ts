@@ -25,7 +25,7 @@ export function resolveApplied(
   spec: ClusterSpec,
   { text, registries, nodes, progress }: Before,
 ): AppliedRecord {
-  const { outdated = [], manifestsHash } = readApplied(text)
+  const { outdated = [], manifestsHash, isRestoring } = readApplied(text)
   const stored = parseSettings(text ?? '{}')
   const hasStarted = progress === 'started' && nodes.servers.length > 0
   const isKnown = (name: string) => (name === 'registries' ? text !== undefined : name in stored)
@@ -38,6 +38,7 @@ export function resolveApplied(
       isComparable: (name) => isKnown(name) && (hasStarted || !GIVEN_AT_START.includes(name)),
     }),
     manifestsHash: hasStarted ? manifestsHash : ofNewCluster,
+    isRestoring: hasStarted ? isRestoring : spec.restoreFrom !== undefined || undefined,
   }
 }
 

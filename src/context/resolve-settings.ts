@@ -241,6 +241,13 @@ export async function storeSettings(context: Context, text = context.changes?.af
   })
 }
 
+/** From now on `restore-from` is refused, because there is nothing left to resume. */
+export async function finishRestore(context: Context): Promise<void> {
+  const text = context.changes?.after
+  if (text && readApplied(text).isRestoring)
+    await storeSettings(context, withApplied(text, { isRestoring: undefined }))
+}
+
 /** The context of a verification: the stored settings, and the version that runs. Warns about a change of settings that is unfinished. */
 export async function withStoredSettings(
   context: Context,

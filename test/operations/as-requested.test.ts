@@ -1,5 +1,5 @@
 import { describe, expect, test } from '@jest/globals'
-import { after, ONE, running, start } from './running.ts'
+import { after, ONE, running, type start } from './running.ts'
 
 const SIX = 'provision-nodes+bootstrap-first-server+join-servers+join-agents+install-cilium+verify-ha'
 const manifest = (name: string) => `'{apiVersion: v1, kind: Namespace, metadata: {name: ${name}}}'`
@@ -16,13 +16,16 @@ describe('rke2-version on a running cluster', () => {
     await refused(line, 'version-mismatch', 'runs RKE2 v1.35', advice)
   })
 
-  test.each(['--rke2-version v1.35', '--rke2-version latest', ''])('a repair accepts "%s"', async (option) => {
-    const { ok, lose, machines } = await running()
-    const [{ version }] = machines()
-    await lose('shop-agent-1')
-    await ok(`up shop ${option} --checks api`)
-    expect(machines().map((machine) => machine.version)).toEqual([version, version])
-  })
+  test.each(['--rke2-version v1.35', '--rke2-version latest', ''])(
+    'a repair accepts "%s"',
+    async (option) => {
+      const { ok, lose, machines } = await running()
+      const [{ version }] = machines()
+      await lose('shop-agent-1')
+      await ok(`up shop ${option} --checks api`)
+      expect(machines().map((machine) => machine.version)).toEqual([version, version])
+    },
+  )
 
   test('is refused while an agent is behind, and accepted after the upgrade', async () => {
     const { account, machines, ok, refused } = await running()
@@ -33,7 +36,12 @@ describe('rke2-version on a running cluster', () => {
       { version: 'v1.35.4+rke2r1', names: [['shop-agent-1']] },
     ]
     account.scripts['running-nodes'] = () => ({ leads: true, groups })
-    await refused('up shop --rke2-version v1.36', 'version-mismatch', 'v1.35.4+rke2r1 and v1.36', 'upgrade shop')
+    await refused(
+      'up shop --rke2-version v1.36',
+      'version-mismatch',
+      'v1.35.4+rke2r1 and v1.36',
+      'upgrade shop',
+    )
   })
 
   test('is an obstacle in a plan, which shows the upgrade', async () => {
@@ -76,27 +84,30 @@ describe('a pending setting', () => {
     return /pending: ([^;]*)/.exec(outputs.caveats)?.[1]
   }
 
-  test.each([
-    ['agent-instance-type', 'm7i.large'],
-    ['agent-capacity-type', 'spot'],
-    ['node-groups', "'[{name: agents, count: 1, capacity-type: spot}]'", 'agent-capacity-type'],
-  ].map(([input, value, name = input]) => [input, value, name]))(
-    '%s is a caveat of every run, until the agent is replaced',
-    async (input, value, name) => {
-      const played = await running()
-      expect(await pendingAfter(played, `uses cluster shop --${input} ${value}`)).toBe(name)
-      expect(await pendingAfter(played, `uses cluster shop --${input} ${value}`)).toBe(name)
-      expect(await pendingAfter(played, 'uses verify-ha shop')).toBe(name)
-      await played.lose('shop-agent-1')
-      expect(await pendingAfter(played, 'uses cluster shop')).toBeUndefined()
-    },
-  )
+  test.each(
+    [
+      ['agent-instance-type', 'm7i.large'],
+      ['agent-capacity-type', 'spot'],
+      ['node-groups', "'[{name: agents, count: 1, capacity-type: spot}]'", 'agent-capacity-type'],
+    ].map(([input, value, name = input]) => [input, value, name]),
+  )('%s is a caveat of every run, until the agent is replaced', async (input, value, name) => {
+    const played = await running()
+    expect(await pendingAfter(played, `uses cluster shop --${input} ${value}`)).toBe(name)
+    expect(await pendingAfter(played, `uses cluster shop --${input} ${value}`)).toBe(name)
+    expect(await pendingAfter(played, 'uses verify-ha shop')).toBe(name)
+    await played.lose('shop-agent-1')
+    expect(await pendingAfter(played, 'uses cluster shop')).toBeUndefined()
+  })
 
   test('is no caveat once it is taken back', async () => {
     const played = await running()
-    expect(await pendingAfter(played, 'uses cluster shop --volume-size 50 --tags team=shop')).toBe('volume-size, tags')
+    expect(await pendingAfter(played, 'uses cluster shop --volume-size 50 --tags team=shop')).toBe(
+      'volume-size, tags',
+    )
     expect(await pendingAfter(played, 'uses cluster shop --volume-size 60')).toBe('volume-size, tags')
-    expect(await pendingAfter(played, `uses cluster shop --volume-size 30 --config 'tags: ""'`)).toBeUndefined()
+    expect(
+      await pendingAfter(played, `uses cluster shop --volume-size 30 --config 'tags: ""'`),
+    ).toBeUndefined()
   })
 
   test('that needs a restart is a caveat until the upgrade', async () => {
@@ -127,7 +138,8 @@ describe('a pending setting', () => {
   })
 
   test('is not one that a new cluster was created with, nor that its copy has', async () => {
-    const options = "--volume-size 50 --tags team=shop --node-setup 'echo hello' --server-instance-type m7i.large"
+    const options =
+      "--volume-size 50 --tags team=shop --node-setup 'echo hello' --server-instance-type m7i.large"
     const played = await after(`up shop ${ONE} --checks api ${options}`)
     expect(await pendingAfter(played, `uses cluster shop ${options}`)).toBeUndefined()
     await played.ok('save shop --as golden')

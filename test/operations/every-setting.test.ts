@@ -157,7 +157,15 @@ async function ignoredBy(played: Played, changes: Changes): Promise<string[]> {
 
 test('every setting is in a table', () => {
   // images.test.ts loads images into a running cluster.
-  const tables = { ...APPLIED, ...APPLIED_TOO, ...REPORTED, ...REPORTED_TOO, ...ON_OWN_MACHINES, ...REFUSED, ...REFUSED_ON_OWN_MACHINES }
+  const tables = {
+    ...APPLIED,
+    ...APPLIED_TOO,
+    ...REPORTED,
+    ...REPORTED_TOO,
+    ...ON_OWN_MACHINES,
+    ...REFUSED,
+    ...REFUSED_ON_OWN_MACHINES,
+  }
   expect(new Set([...Object.keys(tables), ...OF_THE_RUN, 'images'])).toEqual(new Set(Object.keys(entries)))
 })
 

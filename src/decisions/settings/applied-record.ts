@@ -19,6 +19,8 @@ const appliedRecord = z.object({
   outdated: z.array(outdated).optional().catch(undefined),
   /** Hash of the `manifests` that the cluster was created with. Missing if they are not known. */
   manifestsHash: z.string().optional().catch(undefined),
+  /** Set from the beginning of a restore until the cluster has started. */
+  isRestoring: z.literal(true).optional().catch(undefined),
 })
 
 /** What a cluster really got, where neither its settings nor AWS show that. It is stored with the settings. */
@@ -27,8 +29,11 @@ export type AppliedRecord = z.output<typeof appliedRecord>
 export const readApplied = (settingsText = '{}'): AppliedRecord =>
   appliedRecord.parse(JSON.parse(settingsText))
 
-export const withApplied = (settingsText: string, { outdated, manifestsHash }: AppliedRecord): string =>
-  asciiJson({ ...JSON.parse(settingsText), outdated: outdated?.length ? outdated : undefined, manifestsHash })
+/** The stored settings with these parts of the record replaced. */
+export function withApplied(settingsText: string, record: AppliedRecord): string {
+  const merged = { ...JSON.parse(settingsText), ...record }
+  return asciiJson({ ...merged, outdated: merged.outdated?.length ? merged.outdated : undefined })
+}
 
 /** Short, because the stored settings travel to the servers in a command. */
 export const shortId = ({ instanceId }: Pick<ClusterNode, 'instanceId'>): string => instanceId.slice(-8)
@@ -87,9 +92,6 @@ export function findOutdated(
 
 /** The stored settings once all machines have a setting. */
 export function withoutOutdated(settingsText: string, name: string): string {
-  const record = readApplied(settingsText)
-  return withApplied(settingsText, {
-    ...record,
-    outdated: record.outdated?.filter(({ setting }) => setting !== name),
-  })
+  const { outdated = [] } = readApplied(settingsText)
+  return withApplied(settingsText, { outdated: outdated.filter(({ setting }) => setting !== name) })
 }

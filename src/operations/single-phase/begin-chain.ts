@@ -1,5 +1,6 @@
 import { passOnSettings } from '../../context/chain.ts'
 import type { Context } from '../../context/context.ts'
+import { finishRestore } from '../../context/resolve-settings.ts'
 import { withAllUnknown } from '../../context/unknown-settings.ts'
 import { withBuiltImages } from '../../features/container-images/phases/with-images.ts'
 import { holdOnFailure } from '../../phases/lifetime/hold.ts'
@@ -38,7 +39,10 @@ export const beginChain: Operation<ProvisionInputs, UpPlan, CostOutput> = {
     const provision = (context: Context) =>
       runStart(inputs.teardown ? withAllUnknown(context) : context, start)
     return {
-      phases: restore || copy ? [(context) => runStart(context, start)] : [provision, storeRegistries],
+      phases:
+        restore || copy
+          ? [(context) => runStart(context, start), finishRestore]
+          : [provision, storeRegistries],
       duringPhases: (context) => estimateAndReportCost(context, io),
       async onSuccess(context) {
         const { changes, spec } = context

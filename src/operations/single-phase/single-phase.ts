@@ -2,7 +2,7 @@ import { findJobCluster, passOnSettings } from '../../context/chain.ts'
 import type { Context } from '../../context/context.ts'
 import { type Phases, runPhases } from '../../context/phase.ts'
 import { readRequest } from '../../context/read-spec.ts'
-import { storeSettings } from '../../context/resolve-settings.ts'
+import { finishRestore, storeSettings } from '../../context/resolve-settings.ts'
 import { settingsOfStep } from '../../context/step-settings.ts'
 import { isUsedBy } from '../../decisions/settings/chain-steps.ts'
 import { parseSettings } from '../../decisions/settings/kept-settings.ts'
@@ -33,7 +33,7 @@ const AROUND_ROWS = {
   'bootstrap-first-server': { before: [], after: [storeSettings] },
   'join-servers': { before: [storeIfStarted], after: [passOnImages('server')] },
   'join-agents': { before: [storeIfStarted], after: [passOnImages('agent')] },
-  'install-cilium': { before: [assertJoined, storeIfStarted], after: [] },
+  'install-cilium': { before: [assertJoined, storeIfStarted], after: [finishRestore] },
 } satisfies Record<string, { before: Phases; after: Phases }>
 
 export type PhaseName = keyof typeof AROUND_ROWS

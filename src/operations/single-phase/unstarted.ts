@@ -20,7 +20,7 @@ import { step } from '../../runtime/next-step.ts'
 import { pluralize } from '../../runtime/pluralize.ts'
 
 /** How many machines of a role say that RKE2 has never been started on them. Those that don't answer don't count. */
-export async function countUnstarted(context: Context, nodes: ClusterNodes, role: Role): Promise<number> {
+async function countUnstarted(context: Context, nodes: ClusterNodes, role: Role): Promise<number> {
   const now = { withinSeconds: 0 }
   if (role === 'server') {
     const servers = await askNodes(context, nodes.servers, awaitServer(now))

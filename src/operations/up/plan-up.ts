@@ -1,10 +1,11 @@
 import type { Context } from '../../context/context.ts'
 import { protectedCluster } from '../../context/destroy.ts'
 import { assertLifetimeChosen } from '../../context/resolve-lifetime.ts'
+import { readApplied } from '../../decisions/settings/applied-record.ts'
 import { immutableFault } from '../../decisions/settings/desired-settings.ts'
 import type { KnownSettings } from '../../decisions/settings/kept-settings.ts'
-import { PULL_REQUEST_PREFIX } from '../../decisions/setup/repository.ts'
 import { settingsError } from '../../decisions/settings/settings.ts'
+import { PULL_REQUEST_PREFIX } from '../../decisions/setup/repository.ts'
 import { clustersIn, NEVER } from '../../decisions/state/expiry.ts'
 import type { ClusterNodes } from '../../decisions/state/nodes.ts'
 import { isTypoOf } from '../../decisions/values/did-you-mean.ts'
@@ -24,7 +25,6 @@ import { isByHand } from '../../platform/github/run-identity.ts'
 import { UserError } from '../../runtime/errors.ts'
 import { settingOf } from '../../runtime/next-step.ts'
 import type { Plan, Planner } from '../frame/operation.ts'
-import { countUnstarted } from '../single-phase/unstarted.ts'
 
 export interface UpPlan extends Plan {
   readonly restore?: Restore | undefined
@@ -58,7 +58,7 @@ export const previewPlanner: Planner<unknown, UpPlan> = {
       await checkName(context, chosen)
     if (spec.backupTo) await assertBucketExists(context)
     const wasRestored = !restore && 'restore-from' in chosen
-    if (wasRestored) await assertRestoreUnfinished(context, nodes)
+    if (wasRestored) assertRestoreUnfinished(context)
     if (chosen['balancer-address']) await assertSameAddress(context)
     const isNew = changes?.progress !== 'started'
     const images = await planImages(context)
@@ -89,18 +89,11 @@ export const upPlanner: Planner<unknown, UpPlan> = {
   },
 }
 
-/** The first server has the backup's data. @throws UserError unless the run that restored it left machines to join */
-async function assertRestoreUnfinished(context: Context, nodes: ClusterNodes): Promise<void> {
-  const { clusterName, restoreFrom } = context.spec
-  const unstarted = await Promise.all([
-    countUnstarted(context, nodes, 'server'),
-    countUnstarted(context, nodes, 'agent'),
-  ])
-  const message = `${clusterName} was already restored from ${restoreFrom}`
-  if (unstarted.some(Boolean))
-    return context.log.notice(
-      `nothing is restored, because ${message}. This run joins its remaining machines`,
-    )
+/** The first server already has the backup's data. @throws UserError unless the run that restored it was interrupted */
+function assertRestoreUnfinished({ changes, log, spec }: Context): void {
+  const message = `${spec.clusterName} was already restored from ${spec.restoreFrom}`
+  if (readApplied(changes?.stored).isRestoring)
+    return log.notice(`nothing is restored, because ${message}. This run finishes its start`)
   throw new UserError(`restore-from: ${message}, and a restore can only create a new cluster`, {
     code: 'cluster-exists',
     hint: 'Nothing was restored or changed. To use or repair the cluster with its current data, leave out restore-from. To restore again, choose another cluster-name.',

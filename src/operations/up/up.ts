@@ -1,5 +1,6 @@
 import { hashSettings } from '../../context/chain.ts'
 import type { Context } from '../../context/context.ts'
+import { finishRestore } from '../../context/resolve-settings.ts'
 import { names } from '../../decisions/state/names.ts'
 import { holdOnFailure } from '../../phases/lifetime/hold.ts'
 import { updateJobCluster } from '../../platform/github/job-records.ts'
@@ -32,7 +33,7 @@ export const up: Operation<Parsed<Verification>, UpPlan, CostOutput | 'kubeconfi
     const { awaitSystem, ending } = lastStep(io)
     const start = { ...plan, connect, awaitSystem: inputs['wait-for'] === 'nodes' ? undefined : awaitSystem }
     return {
-      phases: [noteSettings, announceNodes, (context) => runStart(context, start)],
+      phases: [noteSettings, announceNodes, (context) => runStart(context, start), finishRestore],
       ...ending,
       duringPhases: (context) => estimateAndReportCost(context, io),
       verify: { ...inputs, restored: plan.restore !== undefined },

@@ -52,14 +52,15 @@ test('the restore test with the name of a restored cluster deletes nothing, and 
   await ok('up shop --isolate=false')
 })
 
-test('a restore that was interrupted before its agents joined is finished by the same command', async () => {
-  const { ok, run, machines, data } = await lost('shop-server-1', 'shop-agent-1')
+test('a restore that was interrupted after its first server started is finished by the same command', async () => {
+  const { ok, run, refused, machines, data } = await lost('shop-server-1', 'shop-agent-1')
   await run(REPLACE, { signal: 'SIGKILL', at: /join-agent/ })
-  expect((await ok(REPLACE)).text).toContain('joins its remaining machines')
+  expect((await ok(REPLACE)).text).toContain('finishes its start')
   expect(machines().map(({ ca, isReady }) => [ca, isReady])).toEqual([
     [data, true],
     [data, true],
   ])
+  await refused(REPLACE, 'cluster-exists', 'already restored')
 })
 
 test.each(['upgrade shop --restart', 'recover shop --confirm shop'])(

@@ -80,14 +80,16 @@ test('a node without room fails the load, and gets the image from the next up; a
   expect([builds(), keys().length]).toEqual([[first.id, first.id], 1])
 })
 
-test.each(['load shop', 'up shop --images', 'up other --images', 'uses install-cilium shop --config images:'])(
-  '%s refuses the tag latest',
-  async (command) => {
-    const { refused, archive } = await withArchives()
-    const line = `${command} ${archive(second, 'shop:latest')}`.replace(/images: .*/, "'$&'")
-    await refused(line, 'image-tag-latest', 'shop:latest')
-  },
-)
+test.each([
+  'load shop',
+  'up shop --images',
+  'up other --images',
+  'uses install-cilium shop --config images:',
+])('%s refuses the tag latest', async (command) => {
+  const { refused, archive } = await withArchives()
+  const line = `${command} ${archive(second, 'shop:latest')}`.replace(/images: .*/, "'$&'")
+  await refused(line, 'image-tag-latest', 'shop:latest')
+})
 
 test('in a bucket of the user’s only the cluster’s archives are deleted, also after a load that was killed', async () => {
   const { ok, run, archive, keys, account, wait, world } = await withArchives()

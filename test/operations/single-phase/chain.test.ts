@@ -53,7 +53,7 @@ const SETTINGS = {
 }
 const INPUTS =
   "--servers 3 --agents 2 --rke2-version v1.35.4+rke2r1 --registries '{mirrors: {of.secret: {}}}'"
-const { 'agent-labels': _, ...CHANGES } = { ...SETTINGS, 'rke2-config': { debug: true } }
+const { 'agent-labels': _, manifests: __, ...CHANGES } = { ...SETTINGS, 'rke2-config': { debug: true } }
 const BACKED_UP = [`up old ${ONE}`, 'backup old --backup-to s3://acme']
 
 test.each([

@@ -25,7 +25,11 @@ test('a range on bootstrap-first-server is checked against the VPC, and a runnin
   const { ok, refused } = await provisioned()
   await refused('uses bootstrap-first-server shop --cluster-cidr 172.31.0.0/16', 'cidr-overlap')
   await ok('uses bootstrap-first-server shop')
-  await refused('uses bootstrap-first-server shop --cluster-cidr 10.142.0.0/16', 'settings-invalid', 'cluster-cidr')
+  await refused(
+    'uses bootstrap-first-server shop --cluster-cidr 10.142.0.0/16',
+    'settings-invalid',
+    'cluster-cidr',
+  )
   await refused('uses join-servers shop --cluster-cidr 10.142.0.0/16', 'setting-too-late', 'cluster-cidr')
 })
 
@@ -100,7 +104,9 @@ test('a shared config does not undo a range that an input of provision-nodes has
 test('a shared config is not late with the values that inputs of provision-nodes have overridden', async () => {
   const { ok, machines } = await start()
   const config = "--all:config '{rke2-version: v1.34, volume-size: 40, logs-of: data}'"
-  const { text } = await ok(`uses ${FIVE} shop ${ONE} --rke2-version v1.35 --volume-size 50 --logs-of shop ${config}`)
+  const { text } = await ok(
+    `uses ${FIVE} shop ${ONE} --rke2-version v1.35 --volume-size 50 --logs-of shop ${config}`,
+  )
   expect(text).not.toContain('can’t apply')
   expect(machines().map(({ volumeSize }) => volumeSize)).toEqual([50, 50])
 })
