@@ -120,7 +120,7 @@ const REFUSED: Changes = {
   'pod-security': ['baseline', /pod-security: a running cluster/],
   'instance-profile': ['ours', /instance-profile: a running cluster/],
   from: ['golden', /from: shop already exists/],
-  topology: ['edge', /machines: own: shop has EC2 instances/],
+  topology: ['edge', /topology: a running cluster .*mesh: none → tailscale/],
   machines: ['own', /machines: own: shop has EC2 instances/],
   mesh: ['tailscale', /mesh: /],
   'tailscale-key': ['/edge/key', /tailscale-key: has no effect/],
@@ -194,7 +194,11 @@ test('a cluster on own machines gets each setting, or the run says why not', asy
   await played.ok(`up ${site} --balancer-address 192.168.10.7 --checks api`)
   expect(await ignoredBy(played, ON_OWN_MACHINES)).toEqual([])
   for (const [name, value] of Object.entries(REFUSED_ON_OWN_MACHINES))
-    await played.refused(`up shop --${name} ${value}`, 'settings-invalid', `${name}: a running cluster`)
+    await played.refused(
+      `up shop --machines own --balancer nginx --config 'balancer-address: 192.168.10.7' --${name} ${value}`,
+      'settings-invalid',
+      `${name}: a running cluster`,
+    )
 })
 
 test('the other settings are refused by name', async () => {

@@ -68,7 +68,7 @@ export function desiredSettings(
     spec,
     faults: [
       ...validateSettings(settings, chosen).filter(({ input }) => !unknown.includes(input)),
-      ...immutableFaults(comparison),
+      ...immutableFaults(comparison, chosen),
     ],
     changed: changed
       .filter((name) => !immutable.includes(name))
@@ -166,10 +166,17 @@ function validateSettings(settings: KnownSettings, chosen: KnownSettings): Input
 }
 
 /** A cluster whose value is unknown may have the requested one. */
-const immutableFaults = ({ changed, immutable, requested, current }: SettingComparison): InputError[] =>
+const immutableFaults = (
+  { changed, immutable, requested, current }: SettingComparison,
+  chosen: KnownSettings,
+): InputError[] =>
   immutable
     .filter((name) => changed.includes(name) && current[name] !== UNKNOWN)
-    .map((name) => immutableFault(name, describeChange(name, current[name], requested[name])))
+    .map((name) => {
+      const change = describeChange(name, current[name], requested[name])
+      // Only a topology requests settings that the user didn't give.
+      return name in chosen ? immutableFault(name, change) : immutableFault('topology', `${name}: ${change}`)
+    })
 
 /** The fault for a change that no run can apply to an existing cluster. */
 export const immutableFault = (

@@ -92,8 +92,10 @@ export const upPlanner: Planner<unknown, UpPlan> = {
 /** The first server already has the backup's data. @throws UserError unless the run that restored it was interrupted */
 function assertRestoreUnfinished({ changes, log, spec }: Context): void {
   const message = `${spec.clusterName} was already restored from ${spec.restoreFrom}`
-  if (readApplied(changes?.stored).isRestoring)
-    return log.notice(`nothing is restored, because ${message}. This run finishes its start`)
+  if (readApplied(changes?.stored).isRestoring) {
+    log.notice(`nothing is restored, because ${message}. This run finishes its start`)
+    return
+  }
   throw new UserError(`restore-from: ${message}, and a restore can only create a new cluster`, {
     code: 'cluster-exists',
     hint: 'Nothing was restored or changed. To use or repair the cluster with its current data, leave out restore-from. To restore again, choose another cluster-name.',
