@@ -86,7 +86,8 @@ test.each([
   'up other --images',
   'uses install-cilium shop --config images:',
 ])('%s refuses the tag latest', async (command) => {
-  const { refused, archive } = await withArchives()
+  const { ok, refused, archive } = await withArchives()
+  await ok(`up shop ${ONE} --checks api`)
   const line = `${command} ${archive(second, 'shop:latest')}`.replace(/images: .*/, "'$&'")
   await refused(line, 'image-tag-latest', 'shop:latest')
 })
