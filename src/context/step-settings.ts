@@ -88,9 +88,11 @@ export async function settingsOfStep(
     context.log.warning(
       `${step} can’t apply ${doubtful.join(', ')}. ${describeRightSteps(doubtful)}, if you haven’t`,
     )
+  // The cluster stores the snapshot that was chosen, and a folder would look like a change of it.
+  const { 'restore-from': _, ...chosen } = own
   return {
     ...requested,
-    chosen: { ...chain?.settings, ...own },
+    chosen: { ...chain?.settings, ...chosen },
     timely: [...differing, ...unknown].filter((name) => !isLate(name, step)),
   }
 }

@@ -17,6 +17,8 @@ const SAMPLE = [
   'storage bootstrap-first-server six jobs',
   'manifests join-agents one job',
   'manifests all one job',
+  'restore-from all one job',
+  'restore-from all six jobs',
 ]
 
 test('every setting has an example', () => expect(new Set(Object.keys(EXAMPLES))).toEqual(new Set(SETTINGS)))
@@ -29,7 +31,9 @@ const casesOf = (name) =>
 describe.each(SETTINGS.filter((name) => casesOf(name).length))('%s', (name) => {
   const run = async (step, jobs) =>
     startWith(name, step, jobs, await loadProgram(checkout === '.' ? undefined : checkout))
-  const advice = new RegExp(`[Gg]ive .*(?<= )${name}(, [\\w-]+)* to ([\\w-]+)`)
+  // Without a restore, the example of `isolate` is what the cluster has anyway.
+  const late = name === 'isolate' ? 'restore-from' : name
+  const advice = new RegExp(`[Gg]ive .*(?<= )${late}(, [\\w-]+)* to ([\\w-]+)`)
   let root: ReturnType<typeof run> | undefined
 
   test.each(casesOf(name))('on %s, in %s', async (step, layout) => {
@@ -41,7 +45,7 @@ describe.each(SETTINGS.filter((name) => casesOf(name).length))('%s', (name) => {
     // It is no setting of the cluster, but what to expect of it.
     if (step === 'verify-ha' && entries[name].actions.includes(step)) return expect(named).toEqual([])
     const isHandedOver = layout === 'six jobs' && !['all', stepOf(name)].includes(step) && named.length > 0
-    // No later job can tell whether an earlier one was given a setting that the cluster doesn't store.
+    // A later job can't always tell what an earlier one was given, and then only warns.
     if (isLate && layout === 'one job') expect(cluster).toEqual({ refused: 'setting-too-late' })
     if (isLate || isHandedOver) return expect(named).toEqual([stepOf(name)])
     if (name === 'teardown') return expect(warnings[0]).toContain('set the step’s input teardown to config')
