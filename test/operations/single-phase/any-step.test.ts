@@ -31,8 +31,8 @@ const casesOf = (name) =>
 describe.each(SETTINGS.filter((name) => casesOf(name).length))('%s', (name) => {
   const run = async (step, jobs) =>
     startWith(name, step, jobs, await loadProgram(checkout === '.' ? undefined : checkout))
-  // Without a restore, the example of `isolate` is what the cluster has anyway.
-  const late = name === 'isolate' ? 'restore-from' : name
+  // The options of a restore come with `restore-from`, which the step refuses first.
+  const late = EXAMPLES[name][1]?.['restore-from'] ? 'restore-from' : name
   const advice = new RegExp(`[Gg]ive .*(?<= )${late}(, [\\w-]+)* to ([\\w-]+)`)
   let root: ReturnType<typeof run> | undefined
 
