@@ -95,7 +95,7 @@ on:
         description: Those of quorum, conformance and connectivity that were not tested, or only in part. Empty if all three ran.
         value: ${{ jobs.local.outputs.skipped-gates }}
       caveats:
-        description: Gates and checks that were left out, and warnings that reduce availability, for a commit status.
+        description: What limits the verdict, such as checks that were left out and warnings, for a commit status.
         value: ${{ jobs.local.outputs.caveats }}
       report-url:
         description: Where GitHub shows the report, to people who may read this repository.
@@ -142,7 +142,7 @@ jobs:
         id: inputs
         uses: $/actions/check-inputs
         with:
-          cloud: ${{ inputs.cloud }}
+          cloud: ${{ inputs.cloud || 'local' }}
           speed: ${{ inputs.speed }}
           servers: ${{ inputs.servers }}
           config: ${{ inputs.config }}
@@ -158,11 +158,11 @@ jobs:
           run: ${{ inputs.run }}
           run-env: ${{ secrets.run-env }}
       - name: Free disk space on the smaller runner of a private repository
-        if: inputs.cloud == 'local' && github.event.repository.private && runner.environment == 'github-hosted'
+        if: inputs.cloud != 'simulated' && github.event.repository.private && runner.environment == 'github-hosted'
         continue-on-error: true
         run: sudo rm -rf /usr/local/lib/android /usr/share/dotnet
       - id: cloud
-        if: inputs.cloud != 'local'
+        if: inputs.cloud == 'simulated'
         uses: $/actions/local-cloud
         with:
           speed: ${{ inputs.speed }}
@@ -171,7 +171,7 @@ jobs:
         id: provision-nodes
         uses: $/actions/provision-nodes
         with:
-          cloud: ${{ inputs.cloud == 'local' && 'local' || '' }}
+          cloud: ${{ inputs.cloud != 'simulated' && 'local' || '' }}
           cluster-name: ${{ inputs.cluster-name }}
           # A space is an empty input, which does not override config.
           servers: ${{ inputs.servers < 0 && ' ' || inputs.servers }}
@@ -181,7 +181,7 @@ jobs:
           registries: ${{ secrets.registries }}
           channel-url: ${{ steps.cloud.outputs.channel-url }}
           artifact-url: ${{ steps.cloud.outputs.artifact-url }}
-          teardown: ${{ inputs.cloud != 'local' && 'config' || '' }}
+          teardown: ${{ inputs.cloud == 'simulated' && 'config' || '' }}
       - name: bootstrap-first-server
         id: bootstrap-first-server
         uses: $/actions/bootstrap-first-server

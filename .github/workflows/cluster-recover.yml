@@ -68,6 +68,7 @@ jobs:
           cluster-owner: ${{ inputs.cluster-owner }}
           aws-region: ${{ inputs.aws-region }}
           confirm: ${{ inputs.confirm }}
+          checks: ${{ inputs.checks }}
           dry-run: ${{ inputs.confirm == '' }}
       - if: failure() && steps.recover.outcome == 'failure'
         continue-on-error: true # a diagnosis that fails must not hide what it was asked about

@@ -117,7 +117,7 @@ on:
         description: Those of quorum, conformance and connectivity that were not tested, or only in part. Empty if all three ran.
         value: ${{ jobs.up.outputs.skipped-gates }}
       caveats:
-        description: Gates and checks that were left out, and warnings that reduce availability, for a commit status.
+        description: What limits the verdict, such as checks that were left out and warnings, for a commit status.
         value: ${{ jobs.up.outputs.caveats }}
       report-url:
         description: Where GitHub shows the report, to people who may read this repository.

@@ -123,6 +123,7 @@ jobs:
           run: ${{ inputs.run }}
           restart: ${{ inputs.restart }}
           drain-timeout: ${{ inputs.drain-timeout }}
+          checks: ${{ inputs.checks }}
           dry-run: ${{ inputs.dry-run }}
           probe: ${{ inputs.probe }}
           longest-probe-gap: ${{ inputs.longest-probe-gap }}

@@ -58,8 +58,10 @@ const job = {
   'runs-on': optional(RUNNER, 'ubuntu-latest'),
 }
 
+const checks = optional('Checks to run, either all or a list of names. !name excludes a check.', 'all')
+
 const verification = {
-  checks: optional('Checks to run, either all or a list of names. !name excludes a check.', 'all'),
+  checks,
   profile: optional(
     'Which checks all includes (quick, local, standard or full). full also runs every drill that the number of servers allows, except lose-quorum.',
     'standard',
@@ -129,7 +131,7 @@ export const workflowInputs: Readonly<Record<string, WorkflowInputs>> = {
   },
   'cluster-local': {
     cloud: optional(
-      'local runs a real RKE2 on the runner, and simulated a simulation that runs no containers. The default is the simulation, with a notice.',
+      'local runs a real RKE2 on the runner, and simulated a simulation that runs no containers. The default is local.',
     ),
     'cluster-name': optional(CLUSTER_NAME, 'local'),
     servers: optional(`${SERVERS} -1 means the value in config, or else 1 (3 in a simulation).`, NOT_SET),
@@ -172,6 +174,7 @@ export const workflowInputs: Readonly<Record<string, WorkflowInputs>> = {
     run: optional(`Bash command to run during the upgrade, such as npm test. ${IN_CHECKOUT}`),
     restart: optional('Restart RKE2 on every node, even if there is nothing to upgrade.', false),
     'drain-timeout': optional('How long draining an agent may take. The default is 10m.'),
+    checks,
     ...change,
     'longest-write-gap': optional(`${WRITE_GAP}, or ${RESTART_SECONDS}s if the only server restarts.`),
     ...job,
@@ -192,6 +195,7 @@ export const workflowInputs: Readonly<Record<string, WorkflowInputs>> = {
     confirm: optional(
       "Repeat the cluster's name to give up its lost servers. Without it, the job only shows what would be lost.",
     ),
+    checks,
     ...job,
   },
   'cluster-down': {

@@ -10,7 +10,7 @@ import { type AppliedValues, ciliumConfig } from '../platform/nodes/cilium-scrip
 import { answersOf } from '../platform/nodes/node-failure.ts'
 import { runTogether } from '../platform/nodes/run-together.ts'
 import { DETAIL } from '../runtime/events.ts'
-import { pluralizeAll } from '../runtime/pluralize.ts'
+import { pluralize, pluralizeAll } from '../runtime/pluralize.ts'
 import { awaitDatapaths } from './cilium/await-datapaths.ts'
 import { awaitRollout } from './cilium/await-rollout.ts'
 import { type Cilium, openCilium } from './cilium/open-cilium.ts'
@@ -32,7 +32,7 @@ export const installCilium: Phase = {
     }).catch(async (error: unknown) => {
       throw await takeBack(cilium.context, { error, former }, (own) => install({ ...cilium, context: own }))
     })
-    context.log.info(`Cilium runs on ${pluralizeAll(nodes, 'node')}`)
+    context.log.info(`Cilium runs on ${(cilium.offline ? pluralize : pluralizeAll)(nodes, 'node')}`)
     await retireManifests(context, cilium.servers)
   },
 }

@@ -15,7 +15,9 @@ export interface Wording {
   readonly input: string
 }
 
-const setting = (name: string, value: string | number | boolean) => `${name}: ${value}`
+// In YAML, a bare ! begins a tag.
+const setting = (name: string, value: string | number | boolean) =>
+  `${name}: ${String(value).startsWith('!') ? `'${value}'` : value}`
 
 const inActions: Wording = {
   steps: (names, settings) => {

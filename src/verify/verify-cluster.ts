@@ -10,6 +10,7 @@ import { DETAIL } from '../runtime/events.ts'
 import { loadChecks } from './checks/all-checks.ts'
 import type { CheckContext } from './checks/probes/check-context.ts'
 import { checkContextOf } from './checks/probes/check-context-of.ts'
+import { weighWarning } from './checks/verdict/advice.ts'
 import { type Check, fail, skip, type Verdict } from './checks/verdict/check.ts'
 import { followCauses } from './checks/verdict/follow-causes.ts'
 import { type KnownFailure, withKnownFailures } from './checks/verdict/known-failures.ts'
@@ -260,7 +261,7 @@ function toFinding(
     ...('skipReason' in verdict && { skipReason: verdict.skipReason }),
     ...('remedy' in verdict ? { remedy: verdict.remedy } : {}),
     ...('undecided' in verdict && verdict.undecided ? { undecided: true } : {}),
-    ...(status === 'warn' && verdict.reducesAvailability ? { reducesAvailability: true } : {}),
+    ...weighWarning(verdict),
     evidence: [...notes, ...evidence].map(redactSecrets),
     figures: [...figures],
     seconds,

@@ -1,5 +1,15 @@
 import * as z from 'zod'
+import { withoutControlCharacters } from '../../runtime/printable-text.ts'
 import { isTimeout } from '../failures/crash-loop.ts'
+import type { ClusterSpec } from '../settings/spec.ts'
+import type { ClusterNode } from '../state/nodes.ts'
+
+/** Why containerd can't give a new pod Cilium's network. `file` is the CNI config that it uses, or their directory. */
+const cniFault = z.object({
+  kind: z.enum(['no-config', 'invalid', 'foreign', 'no-program']),
+  file: z.string().transform(withoutControlCharacters),
+  plugin: z.string().transform(withoutControlCharacters),
+})
 
 /** What cilium-agent.py finds on a node. */
 export const agentSchema = z.object({
@@ -11,24 +21,49 @@ export const agentSchema = z.object({
   error: z.string().default(''),
   /** VXLAN and Geneve devices of other software. */
   tunnels: z.array(z.object({ device: z.string(), port: z.number() })).default([]),
+  cni: cniFault.optional(),
 })
 export type CiliumAgent = z.output<typeof agentSchema>
 
-export const lacksDatapath = ({ endpoint }: CiliumAgent): boolean => endpoint !== 'ready' && endpoint !== ''
+export const lacksNetwork = ({ endpoint, cni }: CiliumAgent): boolean =>
+  Boolean(cni) || (endpoint !== 'ready' && endpoint !== '')
+
+/** At the edge, agents come and go, so Cilium is rolled out and checked without those that are away. */
+export const mayBeOffline = ({ role }: ClusterNode, { network }: Pick<ClusterSpec, 'network'>): boolean =>
+  role === 'agent' && network === 'edge'
 
 /** Whether two probes in a row have found the same error. One of a busy machine may pass. */
-export const keepsFailing = (earlier: CiliumAgent | undefined, { error }: CiliumAgent): boolean =>
-  Boolean(error) && earlier?.error === error && !isTimeout(error)
+export const keepsFailing = (earlier: CiliumAgent | undefined, { error, cni }: CiliumAgent): boolean =>
+  cni ? earlier?.cni?.kind === cni.kind : Boolean(error) && earlier?.error === error && !isTimeout(error)
 
 /** VXLAN's and Geneve's. No others are open between the nodes. */
 const TUNNEL_PORTS = [8472, 6081]
 
-/** Why an agent has no datapath, and the next step if the cause is known. */
-export function explainDatapath({ endpoint, error, tunnels }: CiliumAgent): {
-  cause: string
-  evidence: string
-  change?: string
-} {
+interface Explanation {
+  readonly cause: string
+  readonly evidence: string
+  /** The next step, unless a restart of the agent may help. */
+  readonly change?: string
+}
+
+/** A new agent writes Cilium's config and its plugin again. */
+function explainCni({ kind, file, plugin }: z.output<typeof cniFault>): Explanation {
+  const evidence = 'containerd uses only the first CNI config, in the order of their names'
+  const change = `move ${file} out of its directory, unless other software on that node needs it.`
+  return {
+    'no-config': {
+      cause: `${file} has no CNI config`,
+      evidence: 'Cilium writes one, unless its values say otherwise',
+    },
+    invalid: { cause: `${file} is not a valid CNI config`, evidence, change },
+    foreign: { cause: `${file} gives them to the plugin ${plugin}`, evidence, change },
+    'no-program': { cause: `${file} needs the plugin ${plugin}, which is not installed`, evidence },
+  }[kind]
+}
+
+/** Why pods on a node can't get Cilium's network, and the next step if the cause is known. */
+export function explainNetwork({ endpoint, error, tunnels, cni }: CiliumAgent): Explanation {
+  if (cni) return explainCni(cni)
   const evidence = error || `the node’s own endpoint is ${endpoint}`
   const tunnel = tunnels.find(({ port }) => TUNNEL_PORTS.includes(port))
   if (!tunnel || !error.includes('address already in use')) return { cause: '', evidence }

@@ -137,6 +137,10 @@ export const findNetworkFault = (components: Components): ComponentProblem | und
       !isTimeout(one.why),
   )
 
+/** Whether the kubelet can't set up the network of its pod, in the words of containerd and of the kubelet. */
+export const lacksPodNetwork = ({ state, why }: ComponentProblem): boolean =>
+  state === 'blocked' && /setup network for sandbox|network is not ready/.test(why)
+
 /** Manifests can't hold a Secret, and a later step may add a node without taints. */
 function waitsForLaterStep({ state, why }: ComponentProblem): boolean {
   if (state === 'blocked') return /secret "[^"]+" not found/.test(why)
@@ -155,6 +159,10 @@ export const isManifest = ({ state }: ComponentProblem): boolean =>
 
 const isJob = ({ name, release }: ComponentProblem) => name === `helm-install-${release}`
 
+/** Whether an object or a chart that the user has given to RKE2 is not installed, and no later step is expected to help. */
+export const isUninstalled = (one: ComponentProblem): boolean =>
+  isManifest(one) || (isJob(one) && !one.release.startsWith('rke2-') && !waitsForLaterStep(one))
+
 export const isDns = ({ name }: Pick<ComponentProblem, 'name'>): boolean => name.endsWith('rke2-coredns')
 
 /** What is missing, as users know it. */
@@ -172,7 +180,7 @@ export function describeTrouble(one: ComponentProblem): string {
 /** The next step. */
 export function remedyOf(one: ComponentProblem): string {
   if (isManifest(one))
-    return 'Correct that object. RKE2 tries again every 15 s, so this is expected if a later step installs its kind.'
+    return 'Correct that object. If a later step installs its kind, apply the object in that step instead of in manifests.'
   if (one.state === 'denied') return 'Allow that connection, or leave kube-system out of the policy.'
   if (one.state === 'unpulled')
     return 'Check the image’s name, and that nodes reach its registry or a mirror.'

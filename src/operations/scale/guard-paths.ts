@@ -10,7 +10,7 @@ import { isFailed, type Observation } from '../../verify/checks/connections/obse
 import { observeConnectivity } from '../../verify/checks/connections/observe-connectivity.ts'
 import { connectivity } from '../../verify/checks/connectivity.ts'
 import { checkContextOf } from '../../verify/checks/probes/check-context-of.ts'
-import { type Check, pass } from '../../verify/checks/verdict/check.ts'
+import { type Check, pass, type Verdict, warn } from '../../verify/checks/verdict/check.ts'
 import type { Finding } from '../../verify/report/report.ts'
 import { verifyWith } from '../../verify/verify-cluster.ts'
 
@@ -45,15 +45,21 @@ export function guardPaths(leaving: readonly ClusterNode[]) {
         title: 'pods had a fault before this change too',
       })
       const findings = await verify(context, async (facts) =>
-        evaluateConnectivity(await observeConnectivity(facts), excuses),
+        warnIfPrevented(evaluateConnectivity(await observeConnectivity(facts), excuses)),
       )
-      if (former.some(isFailed))
-        for (const { name, detail, remedy } of findings.filter(({ status }) => status === 'warn'))
+      for (const { name, status, detail, remedy, untested } of findings)
+        if (status === 'warn' && (untested || former.some(isFailed)))
           context.log.warning(`${name}: ${detail}\n→ ${remedy}`)
       return findings.filter(({ status }) => status === 'fail')
     },
   }
 }
+
+/** Nobody has selected this check, and `scale` has no input that leaves it out. */
+const warnIfPrevented = (verdict: Verdict): Verdict =>
+  verdict.status === 'skip' && verdict.wayOut
+    ? warn('not-tested', `not tested: ${verdict.detail}`, verdict.wayOut, { untested: [verdict.detail] })
+    : verdict
 
 async function verify(context: Context, run: Check['run']): Promise<Finding[]> {
   if (isIsolated(context.spec)) return []

@@ -71,7 +71,7 @@ export const singlePhase = (
   work({ start, unused, images }, _, io) {
     const isLast = name === 'install-cilium'
     const { before, after } = AROUND_ROWS[name]
-    const { awaitSystem, ending } = lastStep(io)
+    const { awaitSystem, ending } = lastStep(io, { verifies: false })
     const connect = (context: Context) => connectOnRequest(context, io, { given, isStart: Boolean(start) })
     async function runRows(context: Context): Promise<void> {
       await runPhases([(own) => adaptResources(own, unused), ...before], context)

@@ -1,4 +1,5 @@
 import type { Context } from '../../context/context.ts'
+import { mayBeOffline } from '../../decisions/cilium/cilium-agents.ts'
 import {
   type ComponentProblem,
   type Components,
@@ -7,6 +8,7 @@ import {
   isBusy,
   isDns,
   isRequired,
+  lacksPodNetwork,
   SYSTEM_SECONDS,
 } from '../../decisions/failures/components.ts'
 import { type Crash, isNeeded, watchCrashes } from '../../decisions/failures/crash-loop.ts'
@@ -14,8 +16,9 @@ import { INGRESS_PORTS } from '../../decisions/settings/exposed-ports.ts'
 import { secondsToProbe } from '../../phases/nodes/probe-pace.ts'
 import { causeReporter, describeCause } from '../../phases/nodes/report-causes.ts'
 import { componentFailure, crashFailure } from '../../platform/nodes/node-failure.ts'
+import { redactSecrets } from '../../platform/nodes/redact-secrets.ts'
 import { awaitSystem } from '../../platform/nodes/system-scripts.ts'
-import { throwAll } from '../../runtime/errors.ts'
+import { throwAll, UserError } from '../../runtime/errors.ts'
 import { shorten } from '../../runtime/name-ranges.ts'
 import { thisStep } from '../../runtime/next-step.ts'
 import { waitFor } from '../../runtime/wait-for.ts'
@@ -29,11 +32,15 @@ const UNKNOWN: Components = { age: 0, quietSeconds: 0, troubles: [] }
  * Waits until DNS answers and what the user has configured is ready, and with `all` for the rest of kube-system. The checks of `profile: quick`
  * end before that, and the user's next step needs it. It stops as soon as waiting is pointless, and then only warns: the checks give the verdict.
  * @returns what is still missing
- * @throws UserError if something that the user has configured won't get ready, or if something that the cluster or `expose` needs keeps crashing
+ * @throws UserError if something that the user has configured won't get ready, if pods get no network, or if something that the cluster or `expose` needs keeps crashing
  */
 export async function awaitSystemPods(context: Context, scope: 'dns' | 'all'): Promise<string[]> {
   const { log, runner, spec } = context
-  const readyServer = (await context.nodes()).servers.find(({ state }) => state === 'running')
+  const { servers, agents } = await context.nodes()
+  const mayBeAway = agents.flatMap((one) =>
+    one.state !== 'running' && mayBeOffline(one, spec) ? one.name : [],
+  )
+  const readyServer = servers.find(({ state }) => state === 'running')
   if (!readyServer) return []
   const needsIngress = spec.expose.some((port) => INGRESS_PORTS.includes(port))
   const configured = configuredBy(spec)
@@ -59,11 +66,11 @@ export async function awaitSystemPods(context: Context, scope: 'dns' | 'all'): P
       troubles = [...crashes, ...known]
       const needed = findCertain(crashes).find((crash) => isNeeded(crash, needsIngress))
       if (needed) throw crashFailure(needed)
-      throwAll(
-        findLasting(components)
-          .filter((one) => isRequired(one, components))
-          .map(componentFailure),
-      )
+      const lasting = findLasting(components)
+      // Any pod on that node would fail in the same way, so one is enough.
+      const offNetwork = lasting.find((one) => lacksPodNetwork(one) && !mayBeAway.includes(one.node))
+      if (offNetwork) throw podNetworkFailure(offNetwork)
+      throwAll(lasting.filter((one) => isRequired(one, components)).map(componentFailure))
       const causes = known.filter(({ name }) => missing.includes(name))
       if (secondsLeft && !isPointless(missing, components)) {
         reportCauses(causes)
@@ -76,6 +83,13 @@ export async function awaitSystemPods(context: Context, scope: 'dns' | 'all'): P
     },
   })
 }
+
+const podNetworkFailure = ({ name, node, why }: ComponentProblem) =>
+  new UserError(`pods on ${node} can’t get a network, such as that of ${name}: ${redactSecrets(why)}`, {
+    code: 'pod-network-missing',
+    hint: `Check the CNI configs in /etc/cni/net.d on that node, and the log of its Cilium agent. Then run ${thisStep()} again.`,
+    concerns: ['rke2-cilium', 'containerd'],
+  })
 
 /** Whether nothing that is missing will come by itself. Without DNS, the cluster is of no use anyway. */
 function isPointless(missing: readonly string[], components: Components): boolean {

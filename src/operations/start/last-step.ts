@@ -9,7 +9,10 @@ import { awaitSystemPods } from './await-system.ts'
  * What `up` and install-cilium share, because the user's own steps follow them.
  * @returns the wait for kube-system, and the part of the step's work that reports its result
  */
-export function lastStep(io: ActionIo): {
+export function lastStep(
+  io: ActionIo,
+  { verifies }: { verifies: boolean },
+): {
   awaitSystem: (context: Context) => Promise<void>
   ending: Omit<Work, 'phases'>
 } {
@@ -21,7 +24,8 @@ export function lastStep(io: ActionIo): {
     },
     ending: {
       startsRecording: true,
-      ...(endsWithJob && !io.isWholeJob && { onSuccess: (context) => reportReady(context, missing) }),
+      ...(endsWithJob &&
+        !io.isWholeJob && { onSuccess: (context) => reportReady(context, { missing, verifies }) }),
     },
   }
 }

@@ -30,7 +30,7 @@ export const up: Operation<Parsed<Verification>, UpPlan, CostOutput | 'kubeconfi
         seen: hashSettings(changes?.chosen ?? {}, inputs.given),
       })
     const connect = (context: Context) => openApiAccess(context, io)
-    const { awaitSystem, ending } = lastStep(io)
+    const { awaitSystem, ending } = lastStep(io, { verifies: true })
     const start = { ...plan, connect, awaitSystem: inputs['wait-for'] === 'nodes' ? undefined : awaitSystem }
     return {
       phases: [noteSettings, announceNodes, (context) => runStart(context, start), finishRestore],

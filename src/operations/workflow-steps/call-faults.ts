@@ -1,3 +1,4 @@
+import { isIsolated } from '../../decisions/settings/backups.ts'
 import type { InputError, Settings } from '../../decisions/settings/settings.ts'
 import { readConfig } from '../../decisions/settings/spec.ts'
 import { BACKSTOP_SECONDS } from '../../decisions/state/expiry.ts'
@@ -41,6 +42,12 @@ export function callFaults(call: WorkflowCall, { name: event, form }: Trigger): 
     ...faults,
     ...verifyFaults({ ...call, servers }),
     ...liftedBounds(call, settings, { isUnreviewed, isUnseen }),
+    isUnreviewed &&
+      isIsolated({ restoreFrom: settings['restore-from'], isolate: settings.isolate }) && {
+        input: 'config: restore-from',
+        message:
+          'would switch off conformance and connectivity for this pull request, because an isolated restore runs no pods. Remove it, or set isolate: false',
+      },
     isLocal &&
       call.speed &&
       call.speed !== '20' && {

@@ -40,10 +40,6 @@ export async function prepareJob(
   if (teardown === 'always' && (call.ttl ?? settings.ttl) === undefined)
     output('ttl', durationText(BACKSTOP_SECONDS))
   output('logs-of', (settings['logs-of'] ?? []).join(', '))
-  if (speed && !cloud)
-    log.notice(
-      'This run verifies a simulation, which passes settings that a real RKE2 refuses. For a real cluster, pass cloud: local and servers: 3 to cluster-local. To keep the simulation, pass cloud: simulated.',
-    )
   const { kept, leftOut } = configForRunner(written)
   if (cloud !== 'local' || !leftOut.length) return
   const path = join(tempDirectory, 'config-for-runner.yaml')

@@ -28,7 +28,7 @@ interface RolloutOptions {
  * @throws UserError as soon as they are certain not to, else at the deadline
  */
 export async function awaitRollout(
-  { context, server, servers, machines }: Cilium,
+  { context, server, servers, machines, offline }: Cilium,
   { isScaled, isChange }: RolloutOptions = {},
 ): Promise<number> {
   const { spec, runner } = context
@@ -47,11 +47,11 @@ export async function awaitRollout(
     what: 'Cilium’s rollout',
     probe: async (secondsLeft) => {
       const withinSeconds = secondsToProbe(secondsLeft, last?.crashes)
-      const script = ciliumRollout({ withinSeconds, nodeCount, ...values })
+      const script = ciliumRollout({ withinSeconds, nodeCount, offline, ...values })
       const [status] = answersOf(await runner.run(script, [server]))
       last = status
       if (!status) return { notYet: progressOf(status, nodeCount) }
-      if (status.done) return { done: status.desired }
+      if (status.done) return { done: status.desired - offline }
       if (status.desired > nodeCount)
         nodeCount = machines + (await deleteOrphanedNodes(context, server)).length
       assertMayFinish(status, findCertain(status.crashes), Boolean(isChange?.()))

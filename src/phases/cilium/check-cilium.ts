@@ -16,7 +16,7 @@ import { openCilium } from './open-cilium.ts'
  * Makes sure that each agent has its datapath, and runs the settings that were asked for. Somebody's edit may have a reason, so it is named
  * and left as it is. Agents that have only missed a change are restarted.
  * @param isNew whether this job has started the cluster, whose agents can't have missed one
- * @throws UserError for an edit, and as `awaitDatapaths`
+ * @throws UserError for an edit or a node without an agent, and as `awaitDatapaths`
  */
 export async function checkCilium(given: Context, isNew: boolean): Promise<void> {
   const cilium = await openCilium({ ...given, log: given.log.scoped('install-cilium') }, { wasReady: true })
@@ -24,10 +24,14 @@ export async function checkCilium(given: Context, isNew: boolean): Promise<void>
   const digest = await assertUnedited(context, server)
   const agents = await awaitDatapaths(context, server)
   const unseen = formatNames(agents.flatMap(({ endpoint, node }) => (endpoint ? [] : node.name)))
-  if (unseen)
-    reportUnknown(
-      context,
+  if (unseen && !isSimulated(context))
+    throw new UserError(
       `no Cilium agent was found on ${unseen}, so it is not known whether Cilium works there`,
+      {
+        code: 'cilium-unchecked',
+        hint: `Run kubectl -n kube-system get pods -l k8s-app=cilium -o wide to see its pod. Then run ${thisStep()} again.`,
+        concerns: ['rke2-cilium'],
+      },
     )
   const stale = findStale(agents, digest)
   if (!stale || isNew) return
@@ -41,9 +45,7 @@ export async function checkCilium(given: Context, isNew: boolean): Promise<void>
 }
 
 /** The local cloud's simulated Cilium has no agent and no Helm release to ask. */
-function reportUnknown({ aws, log }: Context, message: string): void {
-  if (!aws.standIns().includes('Cilium')) log.warning(message)
-}
+const isSimulated = ({ aws }: Context) => aws.standIns().includes('Cilium')
 
 const findStale = (agents: readonly AskedAgent[], digest: string | undefined) =>
   formatNames(agents.flatMap((one) => (digest && one.digest && one.digest !== digest ? one.node.name : [])))
@@ -63,7 +65,8 @@ async function assertUnedited(context: Context, server: ClusterNode): Promise<st
     })
   const drift: Drift = outcome?.ok ? outcome.answer : { unknown: `${server.name} did not answer` }
   if ('unknown' in drift) {
-    reportUnknown(context, `it is not known whether cilium-config was edited: ${drift.unknown}`)
+    if (!isSimulated(context))
+      context.log.warning(`it is not known whether cilium-config was edited: ${drift.unknown}`)
     return undefined
   }
   if (drift.count) throw editFailure(drift, await askAgents(context, await runningNodes(context), 0))

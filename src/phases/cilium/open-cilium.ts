@@ -1,4 +1,5 @@
 import type { Context } from '../../context/context.ts'
+import { mayBeOffline } from '../../decisions/cilium/cilium-agents.ts'
 import type { ClusterNode } from '../../decisions/state/nodes.ts'
 import { UserError } from '../../runtime/errors.ts'
 import { step } from '../../runtime/next-step.ts'
@@ -14,6 +15,8 @@ export interface Cilium {
   readonly servers: readonly ClusterNode[]
   /** How many the cluster has. */
   readonly machines: number
+  /** How many of those are agents at the edge that are offline. */
+  readonly offline: number
 }
 
 /**
@@ -25,7 +28,8 @@ export async function openCilium(context: Context, { wasReady = false } = {}): P
   const server = await findVoter(context, servers, wasReady || servers.length === 1)
   // The mesh in the machines' tags counts, not the inputs of this step.
   const spec = { ...context.spec, ...(server.mesh ? { mesh: server.mesh } : {}) }
-  return { context: { ...context, spec }, server, servers, machines: servers.length + agents.length }
+  const offline = agents.filter((node) => node.state !== 'running' && mayBeOffline(node, spec)).length
+  return { context: { ...context, spec }, server, servers, machines: servers.length + agents.length, offline }
 }
 
 /**

@@ -98,6 +98,8 @@ export type CiliumRollout = z.output<typeof rolloutAnswer>
 export const ciliumRollout = (options: {
   withinSeconds: number
   nodeCount: number
+  /** How many of the nodes may lack their pods. */
+  offline?: number
   valuesHash: string
   /** Another hash that is accepted in place of `valuesHash`. */
   otherHash?: string | undefined
@@ -109,6 +111,7 @@ export const ciliumRollout = (options: {
     body: pythonProgram(rollout),
     settings: {
       WITHIN: String(options.withinSeconds),
+      OFFLINE: String(options.offline ?? 0),
       NODE_COUNT: String(options.nodeCount),
       OTHER_HASH: options.otherHash ?? options.valuesHash,
       FORMER_REPLICAS: String(options.formerReplicas ?? ''),

@@ -6,10 +6,12 @@ import {
   findLasting,
   isManifest,
   isRequired,
+  isUninstalled,
   remedyOf,
   SYSTEM_SECONDS,
   subjectOf,
 } from '../../decisions/failures/components.ts'
+import { mayPass } from '../../decisions/failures/crash-loop.ts'
 import { allNodes } from '../../decisions/state/nodes.ts'
 import { distinct } from '../../runtime/distinct.ts'
 import { type Check, type CheckProblem, fail, pass, type Verdict, warn } from './verdict/check.ts'
@@ -37,28 +39,13 @@ const isCilium = ({ name }: ComponentProblem) => name === 'cilium' || name === '
 /** A pod's first probes often fail. */
 const UNREADY_SECONDS = 30
 
-/** Fails only for what the settings of a new cluster have asked for. Anything else may be waiting for a later step. @param nodes all names */
+/** Fails for the user's manifests, and for what the settings of a new cluster have asked for. Anything else may be waiting for a later step. @param nodes all names */
 export function evaluateComponents(found: Components, nodes: readonly string[]): Verdict {
-  const lasting = findLasting(found)
   const isOverdue = ({ state, age }: ComponentProblem) =>
     age >= (state === 'starting' ? SYSTEM_SECONDS : state === 'unready' ? UNREADY_SECONDS : 0)
   const own = found.troubles.filter((one) => (one.release || isManifest(one)) && !isCilium(one))
-  const named = own.filter((one) => isOverdue(one) || isRequired(one, found))
-  const toProblem = (one: ComponentProblem): CheckProblem => {
-    const [detail, remedy] = [describeTrouble(one), remedyOf(one)]
-    // A lost node takes its pods along, and leaves others without a place.
-    const more = { concerns: concernsOf(one), on: isManifest(one) ? [] : [one.node || nodes] }
-    const isLasting = lasting.includes(one)
-    if (isLasting && isRequired(one, found))
-      return fail('component-missing', detail, remedy, { ...more, isFinal: true })
-    const waitsFor = isRequired(one, found) ? SYSTEM_SECONDS : 0
-    const isOver = isLasting || one.age >= SYSTEM_SECONDS
-    return warn('component-missing', detail, remedy, {
-      ...more,
-      ...(!isOver && { temporary: true, settlesWithin: waitsFor }),
-    })
-  }
-  const problems = named.map(toProblem)
+  const named = own.filter((one) => isOverdue(one) || isAwaited(one, found))
+  const problems = named.map((one) => toProblem(one, found, nodes))
   const failures = problems.filter(({ status }) => status === 'fail')
   const verdict = joinProblems(failures.length ? failures : problems)
   if (verdict)
@@ -67,4 +54,24 @@ export function evaluateComponents(found: Components, nodes: readonly string[]):
   return pass(
     starting.length ? `nothing has failed; still starting: ${starting.join(', ')}` : 'nothing is missing',
   )
+}
+
+const isAwaited = (one: ComponentProblem, found: Components) => isRequired(one, found) || isUninstalled(one)
+
+function toProblem(one: ComponentProblem, found: Components, nodes: readonly string[]): CheckProblem {
+  const [detail, remedy] = [describeTrouble(one), remedyOf(one)]
+  // A lost node takes its pods along, and leaves others without a place.
+  const more = { concerns: concernsOf(one), on: isManifest(one) ? [] : [one.node || nodes] }
+  const isLasting = findLasting(found).includes(one)
+  if (isLasting && isRequired(one, found))
+    return fail('component-missing', detail, remedy, { ...more, isFinal: true })
+  const isYoung = one.age < SYSTEM_SECONDS
+  if (isYoung && !isLasting) {
+    const settlesWithin = isAwaited(one, found) ? SYSTEM_SECONDS : 0
+    return warn('component-missing', detail, remedy, { ...more, temporary: true, settlesWithin })
+  }
+  if (!isUninstalled(one) || one.state === 'starting') return warn('component-missing', detail, remedy, more)
+  // It may need the CRD or the webhook of a chart that is starting in another namespace.
+  const settlesWithin = isYoung && mayPass(one.why) ? SYSTEM_SECONDS : 0
+  return fail('manifest-failed', detail, remedy, { ...more, settlesWithin })
 }

@@ -26,9 +26,9 @@ export const conformance: Check = {
     if (taints.everywhere) return untolerated(taints.keys)
     // The tests bring a policy that allows their traffic, but a deny rule wins over it.
     const denying = policies.filter(({ denies }) => denies)
-    const denied = denying.length && context.startsPods ? await findDeniedPaths(context) : []
-    if (denied.length) return notRun(`not tested: ${denied.join('; ')}`, EXEMPT_TESTS)
     const run = CONFORMANCE_RUNS[context.conformance?.mode ?? 'smoke']
+    const denied = denying.length && context.startsPods ? await findDeniedPaths(context, run) : []
+    if (denied.length) return notRun(denied.join('; '), EXEMPT_TESTS)
     const image = conformanceImage(version)
     const verdict = await runTests({
       context,

@@ -96,7 +96,7 @@ export function evaluatePolicies(
   )
   if (overruling.length)
     return notRun(
-      `not tested: ${listPolicies(overruling)} may ${open.length ? `allow ${namesOf(open)}` : `deny ${namesOf(blocked)}`}, whatever the test’s policy says`,
+      `${listPolicies(overruling)} may ${open.length ? `allow ${namesOf(open)}` : `deny ${namesOf(blocked)}`}, whatever the test’s policy says`,
       'Exempt pods with the label app.kubernetes.io/managed-by=rke2-action from that policy.',
     )
   if (open.length)

@@ -10,13 +10,14 @@ export const secrets: Check = {
   settles: true,
   onHosts: true,
   worksIsolated: true,
-  run: async (facts) => evaluateSecrets(await facts.servers('apiserver')),
+  run: async (facts) => evaluateSecrets(await facts.servers('apiserver'), facts.context.isForeign),
 }
 
 // When RKE2 starts, it fetches the newest keys from etcd.
 const RESTART = 'restart RKE2 on the servers, one at a time: systemctl restart rke2-server'
 
-export function evaluateSecrets(servers: readonly NodeAnswer<ServerProbe>[]): Verdict {
+/** @param isForeign whether another tool has created the cluster. Ours always begin with encryption, so their users rely on it */
+export function evaluateSecrets(servers: readonly NodeAnswer<ServerProbe>[], isForeign = false): Verdict {
   const found = answers(servers).map(({ node: { name }, answer }) => ({ name, ...answer.encryption }))
   const evidence = groupedEvidence(found.map((one) => ({ name: one.name, what: describe(one) })))
   const namesOf = (some: readonly Encryption[]) => formatNames(some.map(({ name }) => name))
@@ -43,7 +44,7 @@ export function evaluateSecrets(servers: readonly NodeAnswer<ServerProbe>[]): Ve
   if (incomplete) return incomplete
   const off = found.filter(({ enabled }) => !enabled)
   if (off.length)
-    return warn(
+    return (isForeign ? warn : fail)(
       'secrets-unencrypted',
       `${namesOf(off)}: Secrets are not encrypted, so anyone with a snapshot can read them`,
       `Run rke2 secrets-encrypt enable on one server, then ${RESTART}. More: docs.rke2.io/security/secrets_encryption.`,

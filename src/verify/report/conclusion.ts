@@ -1,6 +1,6 @@
 import { listNames } from '../../runtime/name-ranges.ts'
 import { pluralize } from '../../runtime/pluralize.ts'
-import { describeSkippedGates } from './gates.ts'
+import { describeSkippedGates, isGate } from './gates.ts'
 import type { Finding, Report } from './report.ts'
 import { simulationPrefix } from './simulation.ts'
 
@@ -101,14 +101,24 @@ const leftOut = (findings: readonly Finding[]) =>
 
 /** Any other warning is advice. */
 const seriousWarnings = (findings: readonly Finding[]) =>
-  namesOf(findings, ({ reducesAvailability }) => reducesAvailability === true)
+  namesOf(findings, (one) => Boolean(one.limitsVerdict || one.reducesAvailability))
 
 /** What limits a pass: `not checked: conformance, disk` and `warnings: zones`. */
-export function caveatsOf(report: Report): string[] {
-  const { findings } = report
+export const caveatsOf = (report: Report): string[] => [
+  ...(simulationPrefix(report) ? ['simulated RKE2'] : []),
+  ...describeLimits(report),
+]
+
+/** The caveats without the simulation, which a headline names in other words. */
+function describeLimits(report: Report): string[] {
+  const { findings, topology } = report
   const gates = describeSkippedGates(report)
-  const prevented = namesOf(findings, ({ status, untested }) => status === 'skip' && Boolean(untested))
+  const prevented = findings.flatMap(({ name, status, untested }) => {
+    if (!untested || isGate(name)) return []
+    return status === 'skip' ? name : `part of ${name}`
+  })
   const others = [...leftOut(findings), ...prevented].filter((name) => !gates.includes(name))
+  const servers = topology.filter(({ role }) => role === 'server').length
   return [
     ...caveatOf('not checked', [
       ...gates,
@@ -120,23 +130,25 @@ export function caveatsOf(report: Report): string[] {
     ),
     ...caveatOf('pending', report.pendingSettings ?? []),
     ...caveatOf('warnings', seriousWarnings(findings)),
+    // If servers were missing, a check would have failed.
+    ...(servers && servers % 2 === 0
+      ? [`${servers} servers tolerate no more failures than ${servers - 1}`]
+      : []),
   ]
 }
 
 function describePass(report: Report): string {
-  const { findings, topology } = report
-  const caveats = caveatsOf(report)
+  const { topology } = report
+  // What a drill says about an application follows in the headline, and doesn't limit the cluster's health.
+  const findings = report.findings.filter(({ application }) => !application)
+  const caveats = describeLimits({ ...report, findings })
   const servers = topology.filter(({ role }) => role === 'server').length
   const isWhole = !leftOut(findings).length && !seriousWarnings(findings).length
   if (isWhole && findings.some(({ skipReason }) => skipReason === 'isolated'))
     return withCaveats('has a healthy control plane', ['isolated: no workloads', ...caveats])
   if (isWhole && servers === 1)
     return withCaveats('is healthy', ['one server: no fault tolerance', ...caveats])
-  if (caveats.length) return withCaveats('passed the selected checks', caveats)
-  // If servers were missing, a check would have failed.
-  return servers % 2
-    ? 'is highly available'
-    : `passed the selected checks (${servers} servers tolerate no more failures than ${servers - 1})`
+  return caveats.length ? withCaveats('passed the selected checks', caveats) : 'is highly available'
 }
 
 /** The measurement of a change says nothing about the cluster as it is now. Undefined if other findings decide. */

@@ -7,6 +7,8 @@ const GATES = {
   connectivity: ['connectivity'],
 }
 
+export const isGate = (check: string): boolean => Object.values(GATES).flat().includes(check)
+
 /** The gates that were not tested, or only in part, for whatever reason. With one server there is no quorum to test. */
 export function skippedGates({ findings, topology }: Pick<Report, 'findings' | 'topology'>): string[] {
   const isSingle = topology.filter(({ role }) => role === 'server').length === 1

@@ -115,6 +115,7 @@ const finding = z.object({
     .optional()
     .describe('Components and objects that are not there, for `components`.'),
   reducesAvailability: z.boolean().optional().describe('The warning means reduced fault tolerance.'),
+  limitsVerdict: z.boolean().optional().describe('The warning is a caveat, and not only advice.'),
   undecided: z
     .boolean()
     .optional()

@@ -36,6 +36,7 @@ export const podScripts: Scripts = {
     }
   }),
   'check-deployment': withApi(() => ({ state: 'running', why: '', end: true })),
+  'check-served-ports': withApi(() => ({ served: [], end: true })),
   'check-components': withApi(() => ({ age: 60, quietSeconds: 20, troubles: [], end: true })),
   'check-pods-stop': withApi(() => ({ end: true })),
   'check-pods-answer': () => ({ mtu: 8951, hasContainer: true, end: true }),

@@ -12,7 +12,6 @@ import {
   fail,
   notApplicable,
   pass,
-  skip,
   type Verdict,
   warn,
 } from '../../../verify/checks/verdict/check.ts'
@@ -33,7 +32,7 @@ export const restoreCheck = (isIsolated: boolean): Check => ({
     const comparison = comparisons.find(Boolean)
     const readyServer = servers[comparisons.findIndex(Boolean)]
     if (!comparison || !readyServer)
-      return skip('the server that restored the backup and holds its record is no longer running')
+      return notApplicable('the server that restored the backup and holds its record is no longer running')
     const verdict = evaluateRestore(
       comparison,
       answersOf(await runner.run(digestObjects(comparison.revision), servers)),

@@ -55,16 +55,20 @@ export async function createServicePool({ spec, log, runner, nodes }: Context): 
 }
 
 /** The step's last line. @param missing what is not ready in kube-system; undefined if the step has not waited for that */
-export async function reportReady(context: Context, missing: readonly string[] | undefined): Promise<void> {
+export async function reportReady(
+  context: Context,
+  { missing, verifies }: { missing: readonly string[] | undefined; verifies: boolean },
+): Promise<void> {
   const { spec, log } = context
   const [{ servers, agents }, balancer] = await Promise.all([context.nodes(), context.balancer()])
   const relays = await findRelays(currentAccount().endpoint ?? '', balancer?.host ?? '')
   const nodes = [...servers, ...agents]
+  const complete = verifies ? 'is ready' : 'is up, but not verified yet'
   const state = !missing
     ? 'has ready nodes, and kube-system may still be starting'
     : missing.length
       ? `is up, but still lacks ${missing.join(', ')}`
-      : 'is ready'
+      : complete
   const places = [
     `RKE2 ${servers[0]?.rke2Version} on ${pluralize(nodes.length, 'node')} (${nodes.map(({ privateIp }) => privateIp).join(', ')})`,
     `API at ${relays[6443]}${spec.apiAccess === 'none' ? '' : ' (KUBECONFIG is set)'}`,

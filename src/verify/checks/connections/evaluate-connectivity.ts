@@ -1,12 +1,13 @@
 import { compact } from '../../../runtime/compact.ts'
 import { distinct } from '../../../runtime/distinct.ts'
 import { groupRemarks, shorten } from '../../../runtime/name-ranges.ts'
+import { settingOf } from '../../../runtime/next-step.ts'
 import { pluralize } from '../../../runtime/pluralize.ts'
 import { describePath } from '../../report/paths.ts'
 import { notRun, pass, skip, type Verdict, warn } from '../verdict/check.ts'
 import { joinProblems } from '../verdict/join-problems.ts'
 import { diagnoseFailures, diagnoseWarnings } from './find-problems.ts'
-import { healthPathOf, isSpecific, type Observation, type Observed } from './observation.ts'
+import { healthPathOf, isSpecific, type Observation, type Observed, usesMainProtocol } from './observation.ts'
 import { peersOf } from './observe-hosts.ts'
 import { ALLOW_TESTS } from './observe-paths.ts'
 import { haveHostsPassed, reportFields } from './report-fields.ts'
@@ -40,7 +41,11 @@ export function evaluateConnectivity(observed: Observed, findExcuses?: FindExcus
       warn('known-failures', `${excuses?.title}: ${accepted.detail}`, accepted.remedy, {
         reducesAvailability: true,
       })
-    return joinProblems(compact([known, ...warnings])) ?? withoutProblems(observed, gaps)
+    return (
+      findObstacle(observed, gaps) ??
+      joinProblems(compact([known, ...warnings])) ??
+      withoutProblems(observed, gaps)
+    )
   }
   const verdict = joinProblems(failures) ?? withoutFailures()
   const untested = gaps.map(({ why }) => why)
@@ -62,7 +67,12 @@ export function evaluateConnectivity(observed: Observed, findExcuses?: FindExcus
   }
 }
 
-type Gap = Pick<Observation, 'why' | 'wayOut'>
+type Gap = Pick<Observation, 'why' | 'wayOut' | 'isEssential'>
+
+/** Healthy clusters deny other paths on purpose, such as those to the outside or to the API. */
+const ESSENTIAL: readonly Observation['path'][] = ['pod', 'service', 'dns']
+
+const isEssential = (one: Observation) => ESSENTIAL.includes(one.path) && usesMainProtocol(one)
 
 /** `pod → a Service: denied by NetworkPolicy a/b` */
 export const describeDenied = (observations: readonly Observation[]): string[] =>
@@ -83,23 +93,47 @@ function findGaps({ observations, tried }: Observed): Gap[] {
       ),
     ).map((why) => ({
       why,
-      wayOut: 'Select the pods check too, so that test pods try the paths.',
+      wayOut: `Set ${settingOf('checks', 'all,pods')}, so that test pods try the paths.`,
     })),
     ...describeDenied(gaps).map((why) => ({ why, wayOut: ALLOW_TESTS })),
     ...gaps.filter((one) => one.outcome === 'untried' && !healthPathOf(one)),
   ]
 }
 
+/** The verdict if too little could be tried for the gate to mean anything; else undefined. */
+function findObstacle(observed: Observed, gaps: readonly Gap[]): Verdict | undefined {
+  const denied = describeDenied(observed.observations.filter(isEssential))
+  const essential = [
+    ...gaps.filter((gap) => gap.isEssential),
+    ...denied.map((why) => ({ why, wayOut: ALLOW_TESTS })),
+  ]
+  const obstacles =
+    essential.length || describePassed(observed) ? essential : gaps.filter((gap) => gap.wayOut)
+  const wayOut = obstacles[0]?.wayOut
+  return wayOut
+    ? notRun(
+        shorten(
+          obstacles.map(({ why }) => why),
+          3,
+        ),
+        wayOut,
+      )
+    : undefined
+}
+
 function withoutProblems(observed: Observed, gaps: readonly Gap[]): Verdict {
+  const wayOut = gaps.find((gap) => gap.wayOut)?.wayOut
+  if (wayOut) return warn('not-tested', 'the paths that could be tried work', wayOut)
+  const passed = describePassed(observed)
+  return passed ? pass(passed) : skip('there is only one node')
+}
+
+function describePassed(observed: Observed): string {
   const pairs = observed.hosts.length * peersOf(observed.hosts)
-  const passed = compact([
+  return compact([
     haveHostsPassed(observed) && `${pairs} of ${pairs} node pairs reachable`,
     describePods(observed),
   ]).join('; ')
-  const { why = '', wayOut } = gaps.find((gap) => gap.wayOut) ?? {}
-  if (wayOut)
-    return passed ? warn('not-tested', 'the paths that could be tried work', wayOut) : notRun(why, wayOut)
-  return passed ? pass(passed) : skip('there is only one node')
 }
 
 function describePods({ tried, observations }: Observed): string {

@@ -36,6 +36,8 @@ export interface Observation {
   readonly deniedBy?: string
   /** What lets an untried path be tried. */
   readonly wayOut?: string
+  /** Whether the gate says too little without this untried path. */
+  readonly isEssential?: boolean
 }
 
 /** One round of the check. Only `observations` decide; the rest gives the diagnosis its details. */
@@ -49,6 +51,10 @@ export interface Observed {
 }
 
 export const isFailed = ({ outcome }: Observation): boolean => outcome === 'failed'
+
+/** Whether it is a request as most applications send it: UDP for DNS, and TCP for the rest. */
+export const usesMainProtocol = ({ path, request }: Observation): boolean =>
+  request?.protocol === (path === 'dns' ? 'UDP' : 'TCP')
 
 const HEALTH_PATHS: Partial<Record<Observation['path'], Unreached['path']>> = {
   'health-host': 'host',

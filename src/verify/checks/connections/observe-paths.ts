@@ -11,7 +11,9 @@ import { type Extension, type PathProbe, POD_PEERS } from './path-scripts.ts'
 import type { TriedPaths } from './try-paths.ts'
 
 export const ALLOW_TESTS =
-  'To test the rest, exempt pods and namespaces with the label app.kubernetes.io/managed-by=rke2-action.'
+  'Exempt pods and namespaces with the label app.kubernetes.io/managed-by=rke2-action from that rule.'
+
+const WITHOUT_CONTAINER = `A sandboxed runtime or a mutating rule can hide that container. ${ALLOW_TESTS}`
 
 /** What pods and API servers have tried, and what has kept them from trying. */
 export function observePaths(tried: TriedPaths): Observation[] {
@@ -27,13 +29,11 @@ export function observePaths(tried: TriedPaths): Observation[] {
 
 const NOWHERE = { from: '', to: '' }
 
-export const untried = (path: Observation['path'], why: string, wayOut = ''): Observation => ({
-  ...NOWHERE,
-  path,
-  outcome: 'untried',
-  why,
-  wayOut,
-})
+export const untried = (
+  path: Observation['path'],
+  why: string,
+  more: Pick<Observation, 'wayOut' | 'isEssential'> = {},
+): Observation => ({ ...NOWHERE, path, outcome: 'untried', why, ...more })
 
 /** How many addresses each source tries, as in probe-from-pod.py. Any other path has targets that have nothing to do with each other. */
 function countTargets({ pods: { running }, targets }: TriedPaths): Partial<Record<PathKind, number>> {
@@ -102,11 +102,16 @@ function observeExtension(from: string, extension: Extension): Observation[] {
 
 function observePods({ running, missing }: TestPods): Observation[] {
   const base = { to: '', path: 'test-pod' } as const
+  // Nodes of a healthy cluster fill up. The gate can do without those, as long as two others try the paths between them.
+  const prevented = (group: TestPods['missing'][number]) =>
+    group.state === 'full' && running.length > 1
+      ? {}
+      : { wayOut: POD_REMEDIES[group.state], isEssential: true }
   return [
     ...running.map(({ node }): Observation => ({ ...base, from: node.name, outcome: 'passed', why: '' })),
     ...missing.flatMap((group): Observation[] =>
       isHarmless(group.state)
-        ? [untried('test-pod', describeMissing(group), running.length ? '' : POD_REMEDIES[group.state])]
+        ? [untried('test-pod', describeMissing(group), prevented(group))]
         : group.nodes.map((from) => ({
             ...base,
             from,
@@ -129,7 +134,10 @@ function observeService({ pods: { service, running }, targets, isSimulated }: Tr
     ]
   if (isSimulated || !service || !running.length) return []
   const prevented = (path: PathKind, why: string) =>
-    untried(path, `${describePath(path)}: ${why}`, ALLOW_TESTS)
+    untried(path, `${describePath(path)}: ${why}`, {
+      wayOut: ALLOW_TESTS,
+      isEssential: path === 'service' && !service.address,
+    })
   return compact([
     service.why && prevented(service.address ? 'node-port' : 'service', service.why),
     !service.backends.length && prevented('service', 'none of its pods runs'),
@@ -138,7 +146,7 @@ function observeService({ pods: { service, running }, targets, isSimulated }: Tr
   ])
 }
 
-const observeProbes = ({ results, withoutContainer }: TriedPaths): Observation[] => [
+const observeProbes = ({ results, withoutContainer, isSimulated }: TriedPaths): Observation[] => [
   ...missingAnswers(results).map(
     ({ name, what }): Observation => ({ from: name, to: '', path: 'probe', outcome: 'failed', why: what }),
   ),
@@ -147,6 +155,8 @@ const observeProbes = ({ results, withoutContainer }: TriedPaths): Observation[]
         untried(
           'probe',
           `DNS and the API from ${formatNames(withoutContainer)}, where no pause container was found`,
+          // Without any container, only the paths between pods were tried.
+          isSimulated ? { wayOut: WITHOUT_CONTAINER, isEssential: true } : {},
         ),
       ]
     : []),

@@ -79,7 +79,7 @@ export async function tryPaths(facts: Facts): Promise<TriedPaths & { tryAgain():
     targets: { ...targets, api },
     results,
     isSimulated,
-    withoutContainer: isStandIn ? [] : bare,
+    withoutContainer: isStandIn || context.standIns?.().includes('RKE2') ? [] : bare,
     dnsTrouble: isSimulated ? undefined : await findDnsTrouble(facts, targets, results),
     tryAgain,
   }

@@ -20,6 +20,7 @@ import type { CheckContext } from './check-context.ts'
 import { type ClusterProbe, clusterScript } from './cluster-script.ts'
 import { type NodeProbe, nodeScript } from './node-script.ts'
 import { answers, type NodeAnswer, queryAnyNode, queryNodes, readCluster } from './query-nodes.ts'
+import { type ServedPort, servedPortsScript } from './served-ports-script.ts'
 import { serversWith } from './server-parts.ts'
 import { type ServerProbe, serverScript } from './server-script.ts'
 
@@ -41,10 +42,12 @@ export interface Facts {
   readonly namespace: string
   /** Starts a pod on every node. Only a check that settles may ask, as the pods are deleted after those. @throws UserError if no server answers */
   testPods(): Promise<TestPods>
-  /** Tries one Deployment, after the test pods. @throws UserError if no server answers */
-  deployment(): Promise<TriedDeployment>
+  /** Tries one Deployment, after the test pods. @param tolerated keys of taints. @throws UserError if no server answers */
+  deployment(tolerated?: readonly string[]): Promise<TriedDeployment>
   /** What is missing of kube-system and of the user's manifests, and why. @throws UserError if no server answers */
   components(): Promise<Components>
+  /** Those of these ports that are the NodePort of a Service with a ready pod. @throws UserError if no server answers */
+  servedPorts(ports: readonly number[]): Promise<ServedPort[]>
   /** The endpoints of the API and of DNS, and the user's network policies. @throws UserError if no server answers */
   targets(): Promise<Targets>
   balancer(): Promise<BalancerState | undefined>
@@ -83,8 +86,9 @@ export function gatherFacts(
     clusterAtOnce: once(() => cluster({ atOnce: true })),
     namespace: namespace.name,
     testPods: once(async () => namespace.start(await nodes(), askApi)),
-    deployment: once(() => askApi(deploymentScript(namespace.name))),
+    deployment: (tolerated) => askApi(deploymentScript(namespace.name, tolerated)),
     components: once(() => askApi(componentsScript(context.configured ?? []))),
+    servedPorts: async (ports) => (await askApi(servedPortsScript(ports))).served,
     targets: once(() => askApi(targetsScript(namespace.name))),
     balancer: once(() => context.balancer()),
     throughBalancer: async (state) => {

@@ -50,10 +50,10 @@ export const countOpenNodes = ({ taints, taintCounts }: Pick<ClusterProbe, 'tain
     0,
   )
 
-/** The verdict of a suite that has no node for its pods. */
+/** The verdict of a suite that has no node for its pods. It can't be given tolerations (kubernetes, GetReadySchedulableNodes in test/e2e/framework). */
 export const untolerated = (keys: readonly string[]) =>
   notRun(
-    `every node has a taint that the test pods don’t tolerate: ${keys.join(', ')}`,
+    `the tests need a node without taints, and every node has one: ${keys.join(', ')}`,
     'Add a node without taints.',
   )
 

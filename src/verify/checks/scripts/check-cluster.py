@@ -101,12 +101,15 @@ def has_argument(text):
     """RKE2 writes its arguments on each node, those of its configuration files included."""
     return any(text in node['metadata'].get('annotations', {}).get('rke2.io/node-args', '') for node in nodes)
 
+# Only `disable` takes the names of charts.
+WITHOUT_INGRESS = '"--ingress-controller","none"', 'rke2-ingress-nginx', 'rke2-traefik'
+
 config = (load('config') or {}).get('data') or {}
 pods = load('pods').get('items', []) + load('operators').get('items', [])
 print(json.dumps({
     'nodes': [dict(json.loads(key), names=ranges(names)) for key, names in groups.items()],
     'hardened': has_argument('"--profile","cis'),
-    'ingress': bool((load('ingress-classes') or {}).get('items')) or not has_argument('"--ingress-controller","none"'),
+    'ingress': bool((load('ingress-classes') or {}).get('items')) or not any(map(has_argument, WITHOUT_INGRESS)),
     'taints': sorted(taints),
     'taintCounts': [taints[keys] for keys in sorted(taints)],
     'leases': {'firstAt': first_at, 'secondAt': second_at, 'list': [lease_of(l) for l in system if l not in identities],

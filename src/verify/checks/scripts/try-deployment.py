@@ -87,10 +87,17 @@ def is_about_to_run(pod: kube.Object) -> bool:
     )
 
 
+def is_current(pod: kube.Object) -> bool:
+    """The pod of an earlier try, without the tolerations of this one, may not have been collected yet."""
+    wanted = {one['key'] for one in OBJECTS['deployment']['spec']['template']['spec']['tolerations']}
+    tolerated = {one.get('key') for one in pod['spec'].get('tolerations', [])}
+    return wanted <= tolerated and not pod['metadata'].get('deletionTimestamp')
+
+
 def await_pod() -> State:
     started = time.monotonic()
     while True:
-        found = [pod for pod in pages.items(PODS, 8) if not pod['metadata'].get('deletionTimestamp')]
+        found = [pod for pod in pages.items(PODS, 8) if is_current(pod)]
         state, detail = state_of(found[0]) if found else without_pod()
         waited = time.monotonic() - started
         if state == 'starting' and is_about_to_run(found[0]):

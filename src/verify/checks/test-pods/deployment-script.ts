@@ -23,14 +23,14 @@ const WITHIN_SECONDS = 30
 /** For a pod that has its node, and no error. Each retry begins with a new pod, so a busy node must get all its time at once. */
 const STARTS_WITHIN_SECONDS = 150
 
-/** Runs on a server, once the namespace of the test pods exists. */
-export const deploymentScript = (namespace: string) =>
+/** Runs on a server, once the namespace of the test pods exists. @param tolerated keys of taints */
+export const deploymentScript = (namespace: string, tolerated: readonly string[] = []) =>
   defineScript({
     name: 'check-deployment',
     body: pythonProgram(body),
     settings: {
       NAMESPACE: namespace,
-      OBJECTS: JSON.stringify(deploymentManifests(namespace)),
+      OBJECTS: JSON.stringify(deploymentManifests(namespace, tolerated)),
       WITHIN: String(WITHIN_SECONDS),
       STARTS_WITHIN: String(STARTS_WITHIN_SECONDS),
     },

@@ -4,6 +4,7 @@ import { schedulingReasons } from '../../../decisions/workloads/scheduling-advic
 import type { Facts } from '../probes/facts.ts'
 import { permanentTaints } from '../probes/startup-taints.ts'
 import { type CheckProblem, fail, warn } from '../verdict/check.ts'
+import type { TriedDeployment } from './deployment-script.ts'
 
 export const EXEMPT_NAMESPACES =
   'Exempt namespaces with the label app.kubernetes.io/managed-by=rke2-action from that rule.'
@@ -28,9 +29,20 @@ function notTested(why: string, remedy: string): CheckProblem {
   return warn('not-tested', `not tested: ${gap}`, remedy, { untested: [gap] })
 }
 
+/** If every node has a taint, applications tolerate some of them, and so does the second try. */
+async function tryDeployment(facts: Facts): Promise<TriedDeployment> {
+  const plain = await facts.deployment()
+  if (plain.state !== 'full' && plain.state !== 'unschedulable') return plain
+  const { everywhere, keys } = permanentTaints((await facts.clusterAtOnce()).taints)
+  if (!everywhere) return plain
+  const tolerant = await facts.deployment(keys)
+  // The script only looks for applications on nodes without taints, so it can't tell that these are not just full.
+  return tolerant.state === 'unschedulable' ? { ...tolerant, state: 'full' } : tolerant
+}
+
 /** Tries one Deployment, because the other test pods bypass the controllers and the scheduler. @returns undefined if its pod can run */
 export async function tryOrdinaryPod(facts: Facts): Promise<CheckProblem | undefined> {
-  const { state, why } = await facts.deployment()
+  const { state, why } = await tryDeployment(facts)
   if (state === 'running') return undefined
   if (state === 'refused') return notTested(`your admission rules prevent it: ${why}`, EXEMPT_NAMESPACES)
   // The loss of any node may be the reason.
@@ -39,9 +51,7 @@ export async function tryOrdinaryPod(facts: Facts): Promise<CheckProblem | undef
     const { remedy, concerns } = BROKEN[state]
     return fail('no-ordinary-pod', `no ordinary pod can run: ${why}`, remedy, { on, concerns })
   }
-  const [{ taints }, components] = await Promise.all([facts.clusterAtOnce(), facts.components()])
-  const { everywhere, keys } = permanentTaints(taints)
-  if (everywhere) return notTested(`every node has a taint: ${keys.join(', ')}`, 'Add a node without taints.')
+  const components = await facts.components()
   const reasons = schedulingReasons(why)
   const remedy = 'Give the nodes room for applications, or add a node.'
   if (state === 'full' || !isNewCluster(components))

@@ -32,8 +32,8 @@ export const testPodManifests = (namespace: string, { testsPolicy, deniesPort }:
   }),
 })
 
-/** What try-deployment.py creates. It adds the image. */
-export function deploymentManifests(namespace: string) {
+/** What try-deployment.py creates. It adds the image. @param tolerated keys of taints */
+export function deploymentManifests(namespace: string, tolerated: readonly string[]) {
   const { containers } = sleepingPod(namespace).spec
   const labels = { ...LABELS, ordinary: 'true' }
   return {
@@ -55,6 +55,7 @@ export function deploymentManifests(namespace: string) {
           metadata: { labels },
           spec: {
             priorityClassName: namespace,
+            tolerations: tolerated.map((key) => ({ key, operator: 'Exists' })),
             automountServiceAccountToken: false,
             terminationGracePeriodSeconds: 0,
             containers: containers.map(({ env: _, volumeMounts: _mounts, ...container }) => container),

@@ -6,9 +6,6 @@ export const EXEMPT_TESTS =
 
 /** A refusal by the user's admission rules is no fault of the cluster. */
 export const refusedTests = ({ refusals, lines }: TestProgress): Verdict => ({
-  ...notRun(
-    `not tested: your admission rules refuse what the tests create: ${refusals.join('; ')}`,
-    EXEMPT_TESTS,
-  ),
+  ...notRun(`your admission rules refuse what the tests create: ${refusals.join('; ')}`, EXEMPT_TESTS),
   evidence: lines,
 })

@@ -128,7 +128,7 @@ export interface FailOptions extends FailureOrigin, ListedFailures, Settling {
 interface WarnOptions extends FailureOrigin, ListedFailures, Settling {
   /** The warning usually clears by itself, so it is retried like a failure of a check that settles. */
   readonly temporary?: true
-  /** The cluster works, but may not survive a loss that it should. Without this a warning is advice only. */
+  /** The cluster works, but may not survive a loss that it should. */
   readonly reducesAvailability?: true
 }
 
@@ -161,7 +161,7 @@ export const skip = (reason: string): Skipped => ({ status: 'skip', detail: reas
 /** The cluster does without what the check tests. That is a caveat, even if the user has named the check. */
 export const notApplicable = (reason: string): Skipped => ({ ...skip(reason), untested: [reason] })
 
-/** Something that is no fault prevents the test. If the user has named the check, it fails, with `wayOut` as the remedy. */
+/** Something that is no fault prevents the test. A gate, or a check that the user has named, then fails with `wayOut` as the remedy. */
 export const notRun = (reason: string, wayOut: string): Skipped => ({
   status: 'skip',
   detail: reason,

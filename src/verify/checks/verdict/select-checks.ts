@@ -1,5 +1,7 @@
 import * as z from 'zod'
 import { dayFault, isOver } from '../../../decisions/values/last-day.ts'
+import { settingOf } from '../../../runtime/next-step.ts'
+import { isGate } from '../../report/gates.ts'
 import { type Check, fail, notApplicable, notRun, skip } from './check.ts'
 
 export const PROFILES = ['quick', 'local', 'standard', 'full'] as const
@@ -38,7 +40,7 @@ export function selectChecks(
     selected: checks
       .filter((check) => isSelected(check) && !skippedBy(check))
       .map((check) => (check.ifHardened && !named.includes(check.name) ? onlyIfHardened(check) : check))
-      .map((check) => (named.includes(check.name) ? required(check) : check))
+      .map((check) => (isGate(check.name) || named.includes(check.name) ? required(check) : check))
       .map((check) => withNote(check, expired(check))),
     left: checks
       .filter((check) => (!isSelected(check) && !check.onRequest) || skippedBy(check))
@@ -49,17 +51,20 @@ export function selectChecks(
   }
 }
 
-/** A test that was asked for by name fails if it can't run. */
+/** A gate, and a check that was asked for by name, fails if it can't run. */
 const required = (check: Check): Check => ({
   ...check,
   run: async (facts) => {
     const verdict = await check.run(facts)
-    return verdict.status === 'skip' && verdict.wayOut
-      ? fail('could-not-run', `could not run: ${verdict.detail}`, verdict.wayOut, {
-          undecided: true,
-          isFinal: true,
-        })
-      : verdict
+    if (verdict.status !== 'skip' || !verdict.wayOut) return verdict
+    const { status: _, detail, wayOut, ...found } = verdict
+    const remedy = `${wayOut} To leave this check out, set ${settingOf('checks', `!${check.name}`)}.`
+    // A new policy of the tests may take a moment to overrule the user's, so it is tried again briefly.
+    return fail('could-not-run', `could not run: ${detail}`, remedy, {
+      ...found,
+      undecided: true,
+      isAnswered: true,
+    })
   },
 })
 
@@ -86,7 +91,7 @@ const withNote = (check: Check, expired: SkippedCheck | undefined): Check =>
 
 export const WITHOUT_CILIUM = notRun(
   'this cluster uses a network plugin other than Cilium',
-  'Leave this check out. With checks: pods, connectivity, the paths of pods are tested with any plugin.',
+  'With checks: pods, connectivity, the paths of pods are tested with any plugin.',
 )
 
 /** Skips a check if the cluster was created by another tool and has no Cilium: RKE2's default is Canal. */

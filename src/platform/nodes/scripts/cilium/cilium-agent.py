@@ -1,4 +1,4 @@
-"""Asks this node's Cilium agent whether its datapath works, for at most WITHIN seconds, and which settings it runs. Changes nothing.
+"""Asks this node's Cilium agent whether its datapath works and new pods get it, for at most WITHIN seconds, and which settings it runs.
 
 Its pod is ready without a datapath (cilium, pkg/datapath/orchestrator). A datapath that works has its tunnel up, and has built the endpoint
 that each node has for itself.
@@ -46,6 +46,35 @@ def read_state(root: Path) -> str:
         return str(json.loads(response.read())[0]['status']['state']) if response.status == 200 else 'missing'
 
 
+def find_directories(key: str, default: str) -> list[Path]:
+    """From containerd's configuration, which has them only if they are not the usual ones."""
+    with suppress(OSError):
+        config = (node.DATA / 'agent/etc/containerd/config.toml').read_text()
+        for value in re.findall(rf'^\s*{key} *=(.*)', config, re.M):
+            return [Path(path) for path in re.findall(r"""["'](/[^"']*)""", value)] or [Path(default)]
+    return [Path(default)]
+
+
+def find_cni_fault() -> dict[str, str]:
+    """Empty if new pods get their network from Cilium. containerd uses only the first file by name (containerd/go-cni, loadFromConfDir)."""
+    directory = find_directories('conf_dir', '/etc/cni/net.d')[0]
+    files = sorted(one for one in directory.glob('*') if one.suffix in ('.conf', '.conflist', '.json'))
+    if not files:
+        return {'kind': 'no-config', 'file': str(directory), 'plugin': ''}
+    file = str(files[0])[:200]
+    try:
+        config = json.loads(files[0].read_bytes())
+        plugins = [str(one['type'])[:60] for one in config.get('plugins') or [config]]
+    except (OSError, ValueError, LookupError, TypeError, AttributeError):
+        return {'kind': 'invalid', 'file': file, 'plugin': ''}
+    # Multus calls Cilium's plugin in turn.
+    if not any(name.startswith(('cilium', 'multus')) for name in plugins):
+        return {'kind': 'foreign', 'file': file, 'plugin': plugins[0]}
+    programs = find_directories('bin_dirs?', '/opt/cni/bin')
+    absent = [name for name in plugins if not any((path / name).exists() for path in programs)]
+    return {'kind': 'no-program', 'file': file, 'plugin': absent[0]} if absent else {}
+
+
 def probe() -> str:
     """The state of the node's endpoint; empty if no agent of Cilium has ever run here as its chart starts it."""
     root = find_root()
@@ -87,6 +116,13 @@ def list_foreign() -> list[dict[str, object]]:
     return [{'device': name, 'port': port} for name, _, port in tunnels[:5]]
 
 
-state = wait.poll(probe, lambda found: found in ('ready', ''), 0.5)
-evidence = {} if state in ('ready', '') else {'error': read_error(), 'tunnels': list_foreign()}
+def probe_both() -> tuple[str, dict[str, str]]:
+    endpoint = probe()
+    return endpoint, find_cni_fault() if endpoint == 'ready' else {}
+
+
+state, cni = wait.poll(probe_both, lambda found: found[0] in ('ready', '') and not found[1], 0.5)
+evidence: dict[str, object] = {'cni': cni} if cni else {}
+if state not in ('ready', ''):
+    evidence = {'error': read_error(), 'tunnels': list_foreign()}
 node.answer({'endpoint': state[:40], 'digest': read_digest(), **evidence})

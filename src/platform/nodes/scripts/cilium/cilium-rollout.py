@@ -14,6 +14,8 @@ from typing import Any
 from lib import helm, kube, node, pages, pods, wait
 
 NODE_COUNT = int(node.setting('NODE_COUNT'))
+# The pods of these nodes neither get ready nor end.
+OFFLINE = int(node.setting('OFFLINE'))
 PODS = '/api/v1/namespaces/kube-system/pods'
 APPS = '/apis/apps/v1/namespaces/kube-system'
 
@@ -38,13 +40,18 @@ def describe(daemons: kube.Object, operator: kube.Object) -> dict[str, Any]:
     is_scaled = str(replicas) != node.setting('FORMER_REPLICAS')
     applied = has_values(daemons) and has_values(operator) and is_scaled
     # Old operators count as available until they are deleted.
-    rolled = number(operator, 'updatedReplicas') == number(operator, 'replicas') == replicas <= operators
-    done = applied and rolled and is_current(daemons) and is_current(operator)
-    if done and desired == NODE_COUNT == updated == available:
+    rolled = number(operator, 'updatedReplicas') == number(operator, 'replicas') == replicas
+    has_operators = operators >= max(replicas - OFFLINE, min(replicas, 1))
+    done = applied and rolled and has_operators and is_current(daemons) and is_current(operator)
+
+    def has_agents() -> bool:
+        return desired == NODE_COUNT and NODE_COUNT - OFFLINE <= min(updated, available) <= NODE_COUNT
+
+    if done and has_agents():
         # After a restore the DaemonSet has the status of the snapshot, until its controller runs again.
         available = min(available, len(pages.items('/api/v1/nodes', 4, pages.METADATA)))
     return {
-        'done': done and desired == NODE_COUNT == updated == available,
+        'done': done and has_agents(),
         # One of them may have no machine any more: then waiting does not help.
         'more': desired > NODE_COUNT,
         'applied': applied,
