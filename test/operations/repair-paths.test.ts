@@ -74,3 +74,17 @@ test('a check that could not run before scale is tried again, and excuses nothin
   expect(await run('scale shop --agents 2')).toFailWith('verification-failed', 'connectivity')
   expect(tries).toBeGreaterThan(1)
 })
+
+test('admission rules that refuse the test pods don’t fail scale, and upgrade names the way out', async () => {
+  const { ok, run, account } = await running(`${ONE} --rke2-version v1.35`)
+  account.scripts['check-pods-start'] = (on) => {
+    const started = podScripts['check-pods-start'](on)
+    const missing = [{ state: 'refused', why: 'needs a team', nodes: [['shop-server-1']] }]
+    return { ...started, addresses: started.addresses.map(() => ''), missing }
+  }
+  expect((await ok('scale shop --agents 2')).text).toMatch(/not tested: .*needs a team/)
+  const refused = await run('upgrade shop --rke2-version v1.36')
+  expect(refused).toFailWith('unhealthy-before-upgrade')
+  expect(refused.text).toContain("--checks '!connectivity'")
+  await ok("upgrade shop --rke2-version v1.36 --checks '!connectivity'")
+})

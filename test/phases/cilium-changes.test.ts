@@ -54,21 +54,80 @@ describe('the datapath', () => {
     expect(ran(/^cilium-agent/).length).toBeGreaterThanOrEqual(12)
   })
 
-  test('a node that doesn’t answer is not known', async () => {
-    const { context, amend, log } = await running()
-    amend('cilium-agent', (on) => isAgent(on) && { endpoint: null })
+  const SILENT = { endpoint: null }
+
+  test('a node that doesn’t answer is red', async () => {
+    const { context, amend } = await running()
+    amend('cilium-agent', (on) => isAgent(on) && SILENT)
+    await expect(checkCilium(context, true)).rejects.toFailWith('cilium-unchecked', /^pr-42-agent-1 did not/)
+  })
+
+  test('a node that misses one probe is asked again', async () => {
+    const { context, amend, ran, log } = await running()
+    amend('cilium-agent', (on) => isAgent(on) && ran(/^cilium-agent/).length <= 2 && SILENT)
+    await checkCilium(context, true)
+    expect(ran(/^cilium-agent/)).toHaveLength(3)
+    expect(log()).not.toContain('did not answer')
+  })
+
+  test('at the edge an agent may be silent, but no server', async () => {
+    const { context, amend, log } = await running({ network: 'edge' })
+    amend('cilium-agent', (on) => isAgent(on) && SILENT)
     await checkCilium(context, true)
     expect(log()).toMatch(/^warning .*pr-42-agent-1 did not answer, so it is not known/m)
+    amend('cilium-agent', () => SILENT)
+    await expect(checkCilium(context, true)).rejects.toFailWith('cilium-unchecked', /^pr-42-server-1 did not/)
   })
 
   test.each([
-    ['real', [], true],
-    ['simulated', ['Cilium'], false],
-  ])('a node without an agent of a %s Cilium', async (_, standIns, warns) => {
-    const { context, amend, log } = await running()
+    ['lan', '0', 'cilium-unchecked'],
+    ['edge', '1', undefined],
+  ])('with network: %s, the rollout does without %s offline agents', async (network, offline, code) => {
+    const { context } = await running({ network })
+    const { servers, agents } = await context.nodes()
+    const asked = []
+    const own = {
+      ...context,
+      nodes: async () => ({ servers, agents: agents.map((node) => ({ ...node, state: 'stopped' })) }),
+      runner: {
+        run(script, ...rest) {
+          if (script.name === 'cilium-rollout') asked.push(script.settings.OFFLINE)
+          return context.runner.run(script, ...rest)
+        },
+      },
+    }
+    await installCilium.run(own)
+    expect(asked).toEqual([offline])
+    expect((await checkCilium(own, false).catch((error) => error))?.code).toBe(code)
+  })
+
+  test.each([
+    ['real', [], 'cilium-unchecked'],
+    ['simulated', ['Cilium'], undefined],
+  ])('a node without an agent of a %s Cilium', async (_, standIns, code) => {
+    const { context, amend } = await running()
     amend('cilium-agent', (on) => isAgent(on) && { endpoint: '', digest: '' })
-    await checkCilium({ ...context, aws: { ...context.aws, standIns: () => standIns } }, true)
-    expect(/^warning .*no Cilium agent was found on pr-42-agent-1/m.test(log())).toBe(warns)
+    const own = { ...context, aws: { ...context.aws, standIns: () => standIns } }
+    expect((await checkCilium(own, true).catch((error) => error))?.code).toBe(code)
+  })
+
+  test('a config of another CNI is red with its name, and no agent is restarted', async () => {
+    const { context, amend, ran } = await running()
+    const cni = { kind: 'foreign', file: '/etc/cni/net.d/00-canal.conflist', plugin: 'calico' }
+    amend('cilium-agent', (on) => isAgent(on) && { cni })
+    await expect(checkCilium(context, true)).rejects.toFailWith(
+      'pod-network-missing',
+      /^pods on pr-42-agent-1 .*00-canal\.conflist/,
+    )
+    expect(ran(/^replace-cilium-agents/)).toEqual([])
+  })
+
+  test('a lost plugin is installed again by a restart of the agent', async () => {
+    const { context, amend, ran } = await running()
+    const cni = { kind: 'no-program', file: '/etc/cni/net.d/05-cilium.conflist', plugin: 'cilium-cni' }
+    amend('cilium-agent', (on) => isAgent(on) && !ran(/^replace-cilium-agents/).length && { cni })
+    await checkCilium(context, true)
+    expect(ran(/^replace-cilium-agents/)).toHaveLength(1)
   })
 
   test('servers that are too busy for one probe are waited for', async () => {

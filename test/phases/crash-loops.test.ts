@@ -78,6 +78,30 @@ test('the wait for a configured component is not called a wait for DNS alone', a
   expect(lines.join('\n')).toContain('the cluster’s DNS or a configured component: rke2-traefik')
 })
 
+async function withoutSandbox(seconds: number) {
+  const cluster = await fakeCluster({ servers: 1, agents: 0 })
+  await runPhases([provisionNodes, bootstrapFirstServer], cluster.context)
+  const why = 'Failed to create pod sandbox: failed to setup network for sandbox: range is full'
+  const trouble = aTrouble({ state: 'blocked', why, node: 'pr-42-server-1', seconds })
+  cluster.amend('await-system', () => ({
+    missing: cluster.ran(/^await-system/).length < 3 ? [trouble.name] : [],
+    components: withTroubles(trouble),
+  }))
+  return awaitSystemPods(cluster.context, 'all')
+}
+
+test('a pod of kube-system that keeps failing to get a network fails the step', async () => {
+  await expect(withoutSandbox(30)).rejects.toFailWith(
+    'pod-network-missing',
+    'pr-42-server-1',
+    'range is full',
+  )
+})
+
+test('one that gets it a little later does not', async () => {
+  expect(await withoutSandbox(12)).toEqual([])
+})
+
 async function withFailingRelease(reason: string) {
   const cluster = await fakeCluster({ servers: 1, agents: 0 })
   await runPhases([provisionNodes, bootstrapFirstServer], cluster.context)

@@ -373,12 +373,12 @@ test('conformance does not wait for permanent taints of any node', async () => {
   )
 })
 
-test('conformance is skipped with the reason if no node accepts its pods', async () => {
+test('conformance fails with the reason if no node accepts its pods', async () => {
   const taints = [['CriticalAddonsOnly'], ['gpu']]
   const context = aContext(except('check-cluster', (answer: object) => ({ ...answer, taints })))
   const report = await verify(context, { ...OPTIONS, checks: ['all'] })
   expect(report.findings.find(({ name }) => name === 'conformance')).toMatchObject({
-    status: 'skip',
+    status: 'fail',
     detail: expect.stringMatching(/CriticalAddonsOnly, gpu$/),
   })
 })

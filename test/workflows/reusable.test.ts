@@ -77,8 +77,14 @@ const callLocal = (more: string, ...fail: string[]) => {
   return call('cluster-local', ...fail)
 }
 
-test.each(['', 'cloud: simulated'])('cluster-local with "%s" simulates', async (more) => {
-  const { actions, calls } = await callLocal(more)
+test('cluster-local without a cloud runs a real RKE2', async () => {
+  const { actions, calls } = await callLocal('')
+  expect(actions).toEqual(SIX)
+  expect(calls[0].inputs.cloud).toBe('local')
+})
+
+test('cluster-local simulates on request', async () => {
+  const { actions, calls } = await callLocal('cloud: simulated')
   expect(actions).toEqual(['local-cloud', ...SIX, 'teardown'])
   expect(['cloud', 'servers', 'agents'].map((name) => (calls[1].inputs[name] ?? '').trim())).toEqual([
     '',
@@ -91,7 +97,7 @@ test.each([
   ['provision-nodes', ['local-cloud', 'provision-nodes', 'diagnose', 'teardown']],
   ['local-cloud', ['local-cloud']],
 ])('a simulation in which %s fails runs %j', async (fail, expected) => {
-  const { actions, exitCode } = await callLocal('', fail)
+  const { actions, exitCode } = await callLocal('cloud: simulated', fail)
   expect({ actions, exitCode }).toEqual({ actions: expected, exitCode: 1 })
 })
 

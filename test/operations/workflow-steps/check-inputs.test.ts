@@ -48,6 +48,9 @@ test.each([
   [{ ttl: '2h', file: 'hold-on-failure: 30d' }, /at most 120m/],
   [{ teardown: 'always', file: '{ ttl: 30d, hold-on-failure: 30d }' }, /at most 240m/],
   [{ cloud: 'local', file: 'vpc-id: oops' }, /vpc-id/],
+  [{ file: 'restore-from: s3://backups/shop' }, /restore-from: would switch off conformance/],
+  [{ file: 'checks: etcd' }, /checks/],
+  [{ file: 'profile: quick' }, /profile/],
 ])('%j is refused', async (values, message) => {
   await expect(check(values)).rejects.toThrow(message)
 })
@@ -55,6 +58,8 @@ test.each([
 test.each([
   { ttl: '2h', teardown: 'always', file: '{ ttl: 30d, teardown: never, hold-on-failure: 1h }' },
   { ttl: '2h', config: 'hold-on-failure: 1d' },
+  { file: '{ restore-from: s3://backups/shop, isolate: false }' },
+  { file: 'restore-from: s3://backups/shop', event: 'schedule' },
   { ttl: '2h', file: '{ protect: true, hold-on-failure: 1d }', event: 'workflow_dispatch' },
   { ttl: '4h', file: 'protect: true', event: 'workflow_dispatch', form: { ttl: '4h', config: 'prod.yaml' } },
   { 'run-env': 'REGION="eu-west-1"' },
@@ -72,10 +77,6 @@ test('it warns about run-env, and masks no value that an output of a refused cal
     expect.stringMatching(/^warning: run-env: line 1 has a short value/),
     'mask: s3cr3t',
   ])
-})
-
-test('cluster-local without a cloud says how to get a real cluster', async () => {
-  expect((await check({ speed: '20' })).notices).toEqual([expect.stringContaining('pass cloud: local')])
 })
 
 test('the runner leaves out what sizes and places machines, and reads the rest as before', async () => {

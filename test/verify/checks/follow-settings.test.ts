@@ -100,17 +100,27 @@ const DENY = {
 
 test('conformance is not started if a deny rule is seen to block what it needs', async () => {
   const target = { address: '10.43.0.1', port: 443, protocol: 'TCP' }
-  const { of, scripts, failure } = await verify({
+  const { scripts, failure } = await verify({
     ...DENY,
     'check-paths agent-1': { failed: [{ ...target, path: 'api-service', to: '', why: 'no answer' }] },
     'check-drops': { drops: [{ ...target, sources: ['10.42.3.10'], isByDenyRule: true }] },
   })
-  expect([failure, of('conformance').untested]).toEqual([
-    undefined,
-    [expect.stringContaining('Policy no-api')],
-  ])
+  expect(failure).toMatch(/^conformance: could not run: .*Policy no-api/)
   expect(scripts).not.toContain('check-conformance-start')
   expect((await verify(DENY)).of('conformance').status).toBe('pass')
+})
+
+test.each([
+  ['smoke', 'pass'],
+  ['quick', 'fail'],
+])('DNS over TCP is denied, and conformance is %s', async (conformance, status) => {
+  const target = { address: '10.43.0.10', port: 53, protocol: 'TCP' }
+  const scene = {
+    ...DENY,
+    'check-paths agent-1': { failed: [{ ...target, path: 'dns', to: '', why: 'no answer' }] },
+    'check-drops': { drops: [{ ...target, sources: ['10.42.3.10'], isByDenyRule: true }] },
+  }
+  expect((await verify(scene, { conformance })).of('conformance').status).toBe(status)
 })
 
 const RULE = 'admission webhook "team.example" denied the request'
@@ -123,13 +133,11 @@ test.each([
   ['the tests’ own pod', { 'check-conformance-start': { phase: 'Refused', refusals: [RULE] } }],
   ['a test, while others wait', { 'check-conformance-start': { failed: 1, refused: 1, refusals: [RULE] } }],
   ['the only failed test', { 'check-conformance-poll': ended(1) }],
-])('an admission rule that refuses %s is named', async (_name, scene) => {
+])('an admission rule that refuses %s fails the gate', async (_name, scene) => {
   const { of, failure, gates } = await verify(scene)
-  expect([failure, gates, of('conformance').detail]).toEqual([
-    undefined,
-    ['conformance'],
-    expect.stringContaining(RULE),
-  ])
+  expect(failure).toContain(RULE)
+  expect(gates).toEqual(['conformance'])
+  expect(of('conformance').remedy).toMatch(/^Exempt .* checks: '!conformance'\.$/)
 })
 
 test('a refused test does not excuse another', async () => {

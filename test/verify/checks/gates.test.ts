@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals'
 import { commandLine } from '../../../src/platform/nodes/script.ts'
 import { useLocalAdvice } from '../../../src/runtime/advice.ts'
-import { headlineOf } from '../../../src/verify/report/conclusion.ts'
+import { caveatsOf, headlineOf } from '../../../src/verify/report/conclusion.ts'
 import { reportHtml } from '../../../src/verify/report/html.ts'
 import { verifyWith } from '../../../src/verify/verify-cluster.ts'
 import { answersOf } from '../../simulator/nodes/running-nodes.ts'
@@ -201,7 +201,7 @@ test('a policy that hides Cilium’s health endpoints does not matter if pods co
   const scene = { ...NO_TUNNEL, ...POLICY, ...dropping(4240, '10.42.3.1') }
   expect(await verify(scene)).toMatchObject({ failure: undefined, gates: [] })
   expect((await verify(scene, { profile: 'quick' })).of('connectivity')).toMatchObject({
-    status: 'skip',
+    status: 'fail',
     detail: expect.stringContaining('Policy all'),
   })
 })
@@ -215,10 +215,71 @@ test('a cluster-wide policy that overrules the test’s own is named', async () 
   })
 })
 
-test.each(['full', 'refused'])('a pod that is %s is named as not tested', async (state) => {
-  const { report, of } = await verify(withoutPod(state, 'the reason'))
-  expect(headlineOf(report)).toBe('pr-42 passed the selected checks (not checked: part of connectivity)')
+test('one full node is a caveat', async () => {
+  const { report, of } = await verify(withoutPod('full', 'the reason'))
+  expect(headlineOf(report)).toBe(
+    'pr-42 passed the selected checks (not checked: part of connectivity, part of pods)',
+  )
   expect(of('pods').detail).toMatch(/^not tested: .* pr-42-agent-2: the reason/)
+})
+
+const withOnePod = {
+  'check-pods-start': ({ addresses }) => ({
+    addresses: addresses.map((address, at) => (at ? '' : address)),
+    missing: [
+      {
+        state: 'full',
+        why: 'OutOfpods',
+        nodes: [
+          ['pr-42-server-', 2, 3],
+          ['pr-42-agent-', 1, 3],
+        ],
+      },
+    ],
+  }),
+}
+const SOURCES = [0, 1, 2, 3, 4, 5].map((at) => `10.42.${at}.10`)
+/** A policy drops these requests of every test pod. */
+const denying = (...failed) => ({
+  ...POLICY,
+  'check-paths': { failed },
+  'check-drops': { drops: failed.map((one) => ({ ...one, sources: SOURCES, isByDenyRule: true })) },
+})
+const NEW_SERVICE = { address: '10.43.7.7', port: 61_080, protocol: 'TCP' }
+
+test.each([
+  ['admission refuses a test pod', withoutPod('refused', 'needs a team'), 'needs a team'],
+  ['only one node has room', withOnePod, 'OutOfpods'],
+  ['a policy denies DNS', denying(broken('dns')), 'Policy all'],
+  ['a policy denies Services', denying(broken('service', '', NEW_SERVICE)), 'Policy all'],
+  [
+    'admission refuses the Service',
+    { 'check-pods-start': ({ service }) => ({ service: { ...service, address: '', why: 'no Services' } }) },
+    'no Services',
+  ],
+  ['no pod has its container', { 'check-pods-answer': { hasContainer: false } }, 'no pause container'],
+])('connectivity can’t run if %s, and fails until it is left out', async (_, scene, obstacle) => {
+  const { of, report } = await verify(scene, { profile: 'local' })
+  expect(headlineOf(report)).toBe('pr-42 could not be verified: connectivity')
+  expect(of('connectivity').detail).toContain(obstacle)
+  expect(of('connectivity').remedy).toContain("set checks: '!connectivity'")
+  expect((await verify(scene, { profile: 'local', checks: '!connectivity' })).failure).toBeUndefined()
+})
+
+test.each([
+  ['the outside', broken('outside', '', { address: '172.31.0.4' })],
+  ['DNS over TCP', broken('dns', '', { protocol: 'TCP' })],
+])('a policy that denies only %s is a caveat', async (_, failure) => {
+  const { report } = await verify(denying(failure))
+  expect(headlineOf(report)).toBe('pr-42 passed the selected checks (not checked: part of connectivity)')
+})
+
+test('a warning does not hide that connectivity can’t run', async () => {
+  const scene = {
+    ...withoutPod('refused', 'needs a team'),
+    ...extension({ error: '', finding: 'no answer' }),
+  }
+  expect((await verify(scene)).failure).toMatch(/^connectivity: could not run/)
 })
 
 test('the CIS profile may hide Hubble’s relay, but not that it is down', async () => {
@@ -252,13 +313,19 @@ test('quick starts no pods and says so, and local leaves out only conformance', 
   expect((await verify({}, { profile: 'local' })).gates).toEqual(['conformance'])
 })
 
-test('a gate that can’t run is named, and fails if it was asked for', async () => {
+test('conformance fails on tainted nodes until it is left out', async () => {
   const tainted = { 'check-cluster': { taints: [['dedicated']], taintCounts: [6] } }
-  expect(headlineOf((await verify(tainted)).report)).toBe(
-    'pr-42 passed the selected checks (not checked: conformance)',
-  )
-  for (const inputs of [{ conformance: 'quick' }, { 'connectivity-test': 'smoke' }])
-    expect((await verify(tainted, inputs)).failure).toContain('could not run: every node has a taint')
+  expect((await verify(tainted)).of('conformance')).toMatchObject({
+    status: 'fail',
+    detail: expect.stringMatching(/^could not run: .*taints.*: dedicated$/),
+    remedy: expect.stringContaining("set checks: '!conformance'"),
+  })
+  for (const inputs of [{ checks: '!conformance' }, { profile: 'local' }])
+    expect(headlineOf((await verify(tainted, inputs)).report)).toBe(
+      'pr-42 passed the selected checks (not checked: conformance)',
+    )
+  const named = await verify(tainted, { profile: 'local', 'connectivity-test': 'smoke' })
+  expect(named.failure).toMatch(/^connectivity-test: could not run/)
 })
 
 test('with another network plugin, pods try the same paths', async () => {
@@ -385,6 +452,42 @@ test('a pattern for a webhook’s missing Service still matches', async () => {
   expect((await verify(gone, knowing('→ hook (extension): its Service'))).of('connectivity').status).toBe(
     'warn',
   )
+})
+
+test.each([
+  ['a webhook without pods', extension({ error: '', finding: 'no pods' }), ['warnings: connectivity']],
+  [
+    'a cordoned node',
+    { 'check-cluster': ({ nodes }) => ({ nodes: nodes.with(1, { ...nodes[1], cordoned: true }) }) },
+    ['warnings: nodes'],
+  ],
+  [
+    'Cilium’s closed health port, which is advice',
+    {
+      'check-node agent-1': {
+        reached: 4,
+        failed: [{ path: 'host', why: 'no answer', count: 1, to: [['pr-42-server-1']] }],
+      },
+    },
+    [],
+  ],
+])('the caveats of %s', async (_, scene, caveats) => {
+  const { report } = await verify(scene)
+  expect(report.findings.some(({ status }) => status === 'warn')).toBe(true)
+  expect(caveatsOf(report)).toEqual(caveats)
+})
+
+test('a simulation is a caveat', async () => {
+  const { report } = await verify({}, {}, { standIns: () => ['AWS', 'machines', 'RKE2', 'Cilium'] })
+  expect(caveatsOf(report)).toEqual(['simulated RKE2'])
+  expect(headlineOf(report)).toBe('In a simulation, pr-42 is highly available')
+})
+
+test('unencrypted Secrets are only a caveat in a cluster of another tool', async () => {
+  const off = { 'check-server': ({ encryption }) => ({ encryption: { ...encryption, enabled: false } }) }
+  expect((await verify(off)).failure).toMatch(/^secrets: /)
+  const { report } = await verify(off, {}, { isForeign: true })
+  expect(caveatsOf(report)).toEqual(['warnings: secrets'])
 })
 
 test('every warning is reported', async () => {

@@ -5,25 +5,34 @@ import { aCluster } from './a-cluster.ts'
 import { aContext, healthy } from './a-context.ts'
 import { cases } from './verdict-cases.ts'
 
-/** The check, on a cluster whose exposed port 80 does not answer. */
-const checkSilent = (hasController: boolean) => {
-  const reply = (script, node) => {
-    const answer = healthy(script, node)
-    return script.name === 'check-cluster' ? { ...answer, ingress: hasController } : answer
-  }
-  const exposed = [{ instanceId: 'i-1', port: 80, state: 'unhealthy', reason: '', description: '' }]
+/** The check, on a cluster with an exposed port that does not answer. */
+const checkSilent = (port: number, { hasController = true, served = [], state = 'unhealthy' } = {}) => {
+  const changes = { 'check-cluster': { ingress: hasController }, 'check-served-ports': { served } }
+  const reply = (script, node) => ({ ...healthy(script, node), ...changes[script.name] })
+  const exposed = [{ instanceId: 'i-1', port, state, reason: '', description: '' }]
   return ingress.run(gatherFacts(aContext(reply, { balancer: async () => ({ exposed }) })))
 }
 
-test('a silent port is only waited for if there is an ingress controller', async () => {
-  expect(await checkSilent(true)).toMatchObject({ status: 'warn', temporary: true })
-  const verdict = await checkSilent(false)
-  expect(verdict).toMatchObject({
-    status: 'warn',
-    code: 'ingress-down',
-    detail: expect.stringMatching(/ on 80$/),
-  })
+test('a silent ingress controller fails, after the time that it and its targets may need', async () => {
+  expect(await checkSilent(80)).toMatchObject({ status: 'fail', code: 'ingress-down', settlesWithin: 180 })
+  expect(await checkSilent(80, { state: 'initial' })).toMatchObject({ settlesWithin: 300 })
+})
+
+test('without a controller, port 80 only warns, and is not waited for', async () => {
+  const verdict = await checkSilent(80, { hasController: false })
+  expect(verdict).toMatchObject({ status: 'warn', code: 'no-controller' })
   expect(verdict).not.toHaveProperty('temporary')
+})
+
+test('a silent NodePort fails only if its Service has a ready pod', async () => {
+  expect(await checkSilent(30_080, { served: [{ port: 30_080, service: 'shop/web' }] })).toMatchObject({
+    status: 'fail',
+    detail: expect.stringMatching(/30080.*shop\/web/),
+  })
+  expect(await checkSilent(30_080)).toMatchObject({
+    status: 'skip',
+    untested: ['30080: no ready Service yet'],
+  })
 })
 
 const { servers } = aCluster(3, 3)
@@ -50,18 +59,18 @@ cases('ingress', [
         servers,
       ),
     'pass',
-    /^80: 1 of 2 nodes respond, 30080: no Service yet$/,
+    /^80: 1 of 2 nodes respond, 30080: no ready Service yet$/,
   ],
   [
-    'only a NodePort is exposed',
-    () => evaluateIngress(exposedTo(30_080, 'unhealthy'), servers),
-    'skip',
-    /^neither 80 nor 443 is exposed \(30080: no Service yet\)$/,
+    'a NodePort answers only on the node of its pod',
+    () => evaluateIngress(exposedTo(30_080, 'unhealthy', 'healthy'), servers),
+    'pass',
+    /^30080: 1 of 2 nodes respond$/,
   ],
   [
     'no ingress controller',
     () => evaluateIngress([...exposedTo(80, 'unhealthy'), ...exposedTo(443, 'healthy')], servers),
-    'warn: ingress-down',
-    / on 80$/,
+    'warn: no-controller',
+    / on 80, because/,
   ],
 ])

@@ -38,8 +38,8 @@ test.each([
     'warn: rotation-unfinished',
     / rotate$/,
   ],
-  ['turned off', [{ enabled: false }, { enabled: false }], 'warn: secrets-unencrypted', /^pr-42-server-1, /],
-  ['turned off on one server', [{}, { enabled: false }], 'warn: secrets-unencrypted', /^pr-42-server-2: /],
+  ['turned off', [{ enabled: false }, { enabled: false }], 'fail: secrets-unencrypted', /^pr-42-server-1, /],
+  ['turned off on one server', [{}, { enabled: false }], 'fail: secrets-unencrypted', /^pr-42-server-2: /],
   [
     'without a configuration',
     [{}, { enabled: false, keys: [], error: 'encryption-config.json: No such file or directory' }],

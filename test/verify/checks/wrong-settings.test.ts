@@ -1,9 +1,12 @@
 import { expect, test } from '@jest/globals'
 import { createLog } from '../../../src/runtime/log.ts'
+import { pods } from '../../../src/verify/checks/pods.ts'
+import { gatherFacts } from '../../../src/verify/checks/probes/facts.ts'
 import { caveatsOf } from '../../../src/verify/report/conclusion.ts'
 import { logReport } from '../../../src/verify/report/log-report.ts'
 import { reportMarkdown } from '../../../src/verify/report/markdown.ts'
 import { aTrouble, FAILED_CHART } from '../../decisions/failures/a-trouble.ts'
+import { aContext, healthy } from './a-context.ts'
 import { verify } from './verify-changed.ts'
 
 const RETRYING = { 'settle-time': '60s' }
@@ -24,23 +27,38 @@ test('a configured chart that is not installed fails at once, in Helm’s words'
   expect(rounds(scripts, 'check-components')).toBe(1)
 })
 
-test('any other component, and an object of a manifest, stay green and are named', async () => {
-  const object = aTrouble({
-    name: 'PodSecurityPolicy plain',
-    release: '',
-    state: 'unapplied',
-    why: 'no such kind',
-  })
-  const { report, scripts } = await verify(
-    missing({ ...FAILED_CHART, isConfigured: false }, object),
-    RETRYING,
-  )
-  expect([report.verdict, caveatsOf(report)]).toEqual([
-    'pass',
-    ['missing: rke2-traefik, PodSecurityPolicy plain'],
-  ])
-  expect(reportMarkdown(report)).toContain('Found: RKE2 can’t apply PodSecurityPolicy plain: no such kind')
+test('any other component of RKE2 is a caveat', async () => {
+  const { report, scripts } = await verify(missing({ ...FAILED_CHART, isConfigured: false }), RETRYING)
+  expect([report.verdict, caveatsOf(report)]).toEqual(['pass', ['missing: rke2-traefik']])
   expect(rounds(scripts, 'check-components')).toBe(1)
+})
+
+const OBJECT = aTrouble({ name: 'Issuer own', release: '', state: 'unapplied', why: 'no matches for kind' })
+const OWN_CHART = { ...FAILED_CHART, name: 'helm-install-shop', release: 'shop', isConfigured: false }
+
+test.each([
+  ['object', OBJECT, 'RKE2 can’t apply Issuer own: no matches for kind'],
+  ['chart', OWN_CHART, 'the chart shop is not installed: Error: redirectTo is gone'],
+])('the user’s %s that can’t be installed fails, however old the cluster is', async (_, trouble, cause) => {
+  const { failure, report } = await verify({ 'check-components': { age: 86_400, troubles: [trouble] } })
+  expect(failure).toBe(`components: ${cause}`)
+  expect(reportMarkdown(report)).toContain(cause)
+})
+
+test.each([
+  ['an object whose kind a chart is about to install', OBJECT],
+  ['a chart that Helm is still installing', { ...OWN_CHART, state: 'starting', runs: 0 }],
+])('%s is waited for', async (_, trouble) => {
+  let round = 0
+  const troubles = () => ({ troubles: ++round < 30 ? [trouble] : [] })
+  const { of } = await verify({ 'check-components': troubles }, { 'settle-time': '1s' })
+  expect(of('components').detail).toBe('nothing is missing')
+})
+
+test('a chart that waits for a Secret, which manifests can’t hold, is a caveat', async () => {
+  const waiting = { ...OWN_CHART, state: 'blocked', why: 'secret "values" not found', seconds: 60 }
+  const { report } = await verify(missing(waiting))
+  expect([report.verdict, caveatsOf(report)]).toEqual(['pass', ['missing: shop']])
 })
 
 test('what is merely starting, or no part of RKE2, is no caveat', async () => {
@@ -70,7 +88,6 @@ test('a new cluster without room for an ordinary pod fails at once, with the set
 test.each([
   ['an older cluster is full', { 'check-deployment': TOO_MANY, 'check-components': { age: 86_400 } }],
   ['applications have filled a new one', { 'check-deployment': { ...TOO_MANY, state: 'full' } }],
-  ['every node is tainted', { 'check-deployment': TOO_MANY, 'check-cluster': { taints: [['gpu']] } }],
   ['admission refuses it', { 'check-deployment': { state: 'refused', why: 'needs an owner' } }],
 ])('the Deployment is not tested if %s', async (_, changes) => {
   const { report, of } = await verify(changes)
@@ -78,6 +95,18 @@ test.each([
     'pass',
     expect.stringMatching(/^not tested: a Deployment/),
   ])
+  expect(caveatsOf(report)).toEqual(['not checked: part of pods'])
+})
+
+test('if every node is tainted, the Deployment tolerates that', async () => {
+  const context = aContext((script, node) => {
+    const answer = healthy(script, node)
+    if (script.name === 'check-cluster') return { ...answer, taints: [['gpu']] }
+    if (script.name !== 'check-deployment') return answer
+    const { tolerations } = JSON.parse(script.settings.OBJECTS).deployment.spec.template.spec
+    return tolerations.some(({ key }) => key === 'gpu') ? answer : { ...answer, ...TOO_MANY }
+  })
+  expect(await pods.run(gatherFacts(context))).toMatchObject({ status: 'pass' })
 })
 
 test.each([

@@ -102,7 +102,9 @@ function findGaps({ observations, tried }: Observed): Gap[] {
 
 /** The verdict if too little could be tried for the gate to mean anything; else undefined. */
 function findObstacle(observed: Observed, gaps: readonly Gap[]): Verdict | undefined {
-  const denied = describeDenied(observed.observations.filter(isEssential))
+  const { observations } = observed
+  const passed = new Set(observations.flatMap(({ path, outcome }) => (outcome === 'passed' ? path : [])))
+  const denied = describeDenied(observations.filter((one) => isEssential(one) && !passed.has(one.path)))
   const essential = [
     ...gaps.filter((gap) => gap.isEssential),
     ...denied.map((why) => ({ why, wayOut: ALLOW_TESTS })),

@@ -1,4 +1,5 @@
 import { mkdirSync, writeFileSync } from 'node:fs'
+import { dirname } from 'node:path'
 import { gzipSync } from 'node:zlib'
 import { expect, test } from '@jest/globals'
 import { ciliumAgent, ciliumDrift } from '../../../../src/platform/nodes/cilium-scripts.ts'
@@ -14,7 +15,22 @@ const SOURCES = {
 const link = (name: string, flags: string) =>
   `3: ${name}: <BROADCAST${flags}> mtu 1500 \\ vxlan id 1 dstport 8472 ttl auto`
 
-function ask({ endpoint = 'ready', settings = {}, links = [link('cilium_vxlan', ',UP')], log = '' }) {
+const chain = (...types: string[]) => JSON.stringify({ plugins: types.map((type) => ({ type })) })
+const CONTAINERD = {
+  '/var/lib/rancher/rke2/agent/etc/containerd/config.toml': `bin_dirs = ["/opt/none", "/var/lib/cni/bin"]\nconf_dir = '/var/lib/cni/conf'`,
+}
+const OF_CILIUM = {
+  '/var/lib/cni/conf/05-cilium.conflist': chain('cilium-cni'),
+  '/var/lib/cni/bin/cilium-cni': '',
+}
+
+function ask({
+  endpoint = 'ready',
+  settings = {},
+  links = [link('cilium_vxlan', ',UP')],
+  log = '',
+  files = OF_CILIUM,
+}) {
   const machine = createMachine({
     pgrep: 'cat "$FAKE/pid"',
     ip: '[ "$1" = -d ] && exec cat "$FAKE/links"; PATH=/usr/sbin:/usr/bin:/sbin:/bin exec ip "$@"',
@@ -28,6 +44,10 @@ function ask({ endpoint = 'ready', settings = {}, links = [link('cilium_vxlan', 
   const logs = machine.disk('/var/log/pods/kube-system_cilium-x_1/cilium-agent')
   mkdirSync(logs, { recursive: true })
   writeFileSync(`${logs}/0.log`, log)
+  for (const [path, text] of Object.entries({ ...CONTAINERD, ...files })) {
+    mkdirSync(machine.disk(dirname(path)), { recursive: true })
+    writeFileSync(machine.disk(path), text)
+  }
   const agent = ['python3', '-IS', machine.copy('test/platform/nodes/scripts/fake-cilium-agent.py')]
   return answerIn(
     machine.enter([...agent, '/bin/sh', '-c', commandLine(ciliumAgent({ withinSeconds: 0 }))]).stdout,
@@ -94,6 +114,35 @@ test('an endpoint that is not built yet has no error', () => {
   expect(ask({ endpoint: 'waiting-to-regenerate' })).toMatchObject({
     endpoint: 'waiting-to-regenerate',
     error: '',
+  })
+})
+
+const FIRST = '/var/lib/cni/conf/00-first.conf'
+
+test.each([
+  ['of another CNI', '{"type":"flannel"}', { kind: 'foreign', file: FIRST, plugin: 'flannel' }],
+  ['that is cut off', '{"type"', { kind: 'invalid', file: FIRST, plugin: '' }],
+  [
+    'with a lost plugin',
+    chain('cilium-cni', 'istio-cni'),
+    { kind: 'no-program', file: FIRST, plugin: 'istio-cni' },
+  ],
+])('a first CNI config %s is a fault', (_, text, cni) => {
+  expect(ask({ files: { ...OF_CILIUM, [FIRST]: text } }).cni).toEqual(cni)
+})
+
+test('no CNI config at all is a fault', () => {
+  expect(ask({ files: {} }).cni).toMatchObject({ kind: 'no-config' })
+})
+
+test.each([
+  ['Multus comes first', { [FIRST]: '{"type":"multus"}', '/var/lib/cni/bin/multus': '' }],
+  ['another config comes later', { '/var/lib/cni/conf/10-flannel.conflist': chain('flannel') }],
+  ['Cilium has set another aside', { [`${FIRST}.cilium_bak`]: '{"type":"flannel"}' }],
+])('pods get Cilium’s network if %s', (_, files) => {
+  expect(ask({ files: { ...OF_CILIUM, ...files } })).toEqual({
+    endpoint: 'ready',
+    digest: expect.any(String),
   })
 })
 

@@ -107,6 +107,15 @@ test.each([
   expect(look(agents, cilium)).toMatchObject({ done: false, applied: true, tail: '' })
 })
 
+test.each([
+  [0, false],
+  [1, true],
+])('with %i nodes known to be offline, a rollout that lacks one node’s pods is done: %s', (offline, done) => {
+  const agents = agentsAre({ ...daemons, updatedNumberScheduled: 5, numberAvailable: 5 })
+  const cilium = operatorIs({ ...operators, availableReplicas: 1 })
+  expect(look(agents, cilium, { more: { offline } })).toMatchObject({ done })
+})
+
 test('the status of a restored DaemonSet does not count for Nodes that don’t exist yet', () => {
   expect(look(agentsAre(), operatorIs(), { nodes: 1 })).toMatchObject({ done: false, available: 1 })
 })

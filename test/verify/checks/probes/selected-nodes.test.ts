@@ -98,7 +98,8 @@ test('with another network plugin the checks of Cilium are not applicable; agent
   expect(await verify(true)).toEqual({
     nodes: 'pass',
     cilium: 'skip',
-    connectivity: 'skip',
+    // Without test pods, it has nothing to try.
+    connectivity: 'fail',
     conformance: 'skip',
   })
   expect(await verify(false)).toMatchObject({ nodes: 'fail', cilium: 'fail' })

@@ -155,6 +155,7 @@ test('a cluster with profile: cis is known by the arguments of RKE2', async () =
 test('a cluster that was started without an ingress controller has none until one is installed', async () => {
   const without = startedWith('--ingress-controller', 'none')
   expect((await ask(without)).answer.ingress).toBe(false)
+  expect((await ask(startedWith('--disable', 'rke2-ingress-nginx'))).answer.ingress).toBe(false)
   const own = { ingressclasses: { items: [{ metadata: { name: 'haproxy' } }] } }
   expect((await ask({ ...without, ...own })).answer.ingress).toBe(true)
 })

@@ -2,6 +2,7 @@ import { mkdirSync, writeFileSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { expect, test } from '@jest/globals'
 import { awaitSystem, componentsScript } from '../../../../src/platform/nodes/system-scripts.ts'
+import { servedPortsScript } from '../../../../src/verify/checks/probes/served-ports-script.ts'
 import { deploymentScript } from '../../../../src/verify/checks/test-pods/deployment-script.ts'
 import { createServingMachine, NOTHING } from '../../../platform/nodes/scripts/serving-machine.ts'
 
@@ -208,4 +209,30 @@ test.each([
   ['failed', {}],
 ])('beside a test pod that runs, it counts as %s with the status %j', (state, status) => {
   expect(tryPod({ pods: [...onNode(status), ...onNode({ phase: 'Running' })] }).state).toBe(state)
+})
+
+test('a try with tolerations does not take the pod of the try before it for its own', () => {
+  const tolerant = ordinary({ phase: 'Running' }, 'test', { nodeName: 'a', tolerations: [{ key: 'gpu' }] })
+  const objects = { test: { metadata: { uid: 'u' } }, pods: [ordinary(UNSCHEDULABLE), tolerant] }
+  expect(ask(deploymentScript('test', ['gpu']), objects).state).toBe('running')
+})
+
+test.each([
+  [true, [{ port: 30_080, service: 'shop/web' }]],
+  [false, []],
+])('a NodePort whose pod has ready: %s', (ready, served) => {
+  const ports = [
+    { name: 'http', port: 80, nodePort: 30_080 },
+    { name: 'admin', port: 81, nodePort: 30_081 },
+  ]
+  const slice = {
+    addressType: 'IPv4',
+    ports,
+    endpoints: [{ addresses: ['10.42.0.9'], conditions: { ready } }],
+  }
+  const objects = {
+    services: [{ metadata: { namespace: 'shop', name: 'web' }, spec: { ports } }],
+    endpointslices: [slice],
+  }
+  expect(ask(servedPortsScript([30_080, 30_443]), objects).served).toEqual(served)
 })
