@@ -361,7 +361,7 @@ outputs:
   skipped-gates:
     description: Which of the three main tests (quorum, conformance, connectivity) did not run in full, separated by commas.
   caveats:
-    description: "Caveats to a `pass`: omitted checks, and warnings about availability. Empty if there are none."
+    description: "What limits a `pass`: omitted checks, missing components, warnings and a simulation. Empty if nothing does."
   report-path:
     description: Path of the JSON report.
   html-path:

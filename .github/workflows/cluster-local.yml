@@ -8,7 +8,7 @@ on:
     # generated from bin/build/workflow-inputs.ts
     inputs:
       cloud:
-        description: local runs a real RKE2 on the runner, and simulated a simulation that runs no containers. The default is the simulation, with a notice.
+        description: local runs a real RKE2 on the runner, and simulated a simulation that runs no containers. The default is local.
         type: string
         default: ''
       cluster-name:

@@ -25,6 +25,10 @@ on:
         description: Repeat the cluster's name to give up its lost servers. Without it, the job only shows what would be lost.
         type: string
         default: ''
+      checks:
+        description: Checks to run, either all or a list of names. !name excludes a check.
+        type: string
+        default: all
       environment:
         description: GitHub environment that the role trusts. Its reviewers must approve each job, including a cleanup.
         type: string

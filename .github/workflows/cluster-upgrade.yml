@@ -37,6 +37,10 @@ on:
         description: How long draining an agent may take. The default is 10m.
         type: string
         default: ''
+      checks:
+        description: Checks to run, either all or a list of names. !name excludes a check.
+        type: string
+        default: all
       dry-run:
         description: Only show the plan.
         type: boolean

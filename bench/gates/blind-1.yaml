@@ -466,6 +466,7 @@ cases:
   ok-team-label-required:
     about: A deliberate admission policy demands a team label on every pod outside kube-system.
     ends: pass
+    without: connectivity
     break: |
       (
       only 1; k apply -f - <<E

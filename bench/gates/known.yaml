@@ -315,6 +315,7 @@ cases:
   ok-admission:
     about: "Healthy: new pods need the label team, and server 3 is cordoned."
     ends: pass
+    without: connectivity
     break: |
       admit() { kubectl create -f - <<<'{"apiVersion":"admissionregistration.k8s.io/v1","kind":"'$1'","metadata":{"name":"gate"},"spec":{'$2'}}'; }
       on 3 && kubectl cordon "$me" && admit ValidatingAdmissionPolicyBinding '"policyName":"gate","validationActions":["Deny"]' &&

@@ -10,6 +10,8 @@ interface Case {
   ends: 'fail' | 'warn' | 'pass'
   /** What the first error or warning must contain. A blind case has none, so a reader judges its log. */
   names?: string[]
+  /** A gate that can't run on this healthy cluster. The error must name its exclusion, with which the cluster passes. */
+  without?: string
   break: string
   /** Prints HARM if an application would suffer. */
   prove: string
@@ -48,15 +50,22 @@ export async function withCluster<T>(releases: string, work: (job: Job) => Promi
 }
 
 /** Without conformance, and by default without retries. */
-export async function verify(job: Steps, settleTime = '0s') {
+export async function verify(job: Steps, settleTime = '0s', checks = '!conformance') {
   const started = performance.now()
   const step = await job.uses('verify-ha', {
     ...CLUSTER,
     profile: 'standard',
-    checks: '!conformance',
+    checks,
     'settle-time': settleTime,
   })
   return { ...step, seconds: (performance.now() - started) / 1000 }
+}
+
+async function verifyCase(job: Steps, { without }: Case) {
+  const first = await verify(job)
+  if (!without) return first
+  if (!first.log.includes(`checks: '!${without}'`)) return { ...first, exitCode: 1 }
+  return await verify(job, '0s', `!conformance, !${without}`)
 }
 
 /** Breaks the cluster, verifies it and repairs it, for each case. Prints what verify-ha said. @throws Error if the cluster stays broken */
@@ -70,7 +79,7 @@ export async function playCases(job: Steps, file: string, only?: string[]) {
     await run(prepare)
     await run(played.break)
     const isHarmful = await showsHarm(played)
-    const { exitCode, log, seconds } = await verify(job)
+    const { exitCode, log, seconds } = await verifyCase(job, played)
     await run(played.undo)
     const said = log.split('\n').filter((line) => /^::(error|warning)/.test(line))
     const first = said.find((line) => line.startsWith(exitCode ? '::error' : '::warning'))

@@ -113,14 +113,14 @@ test('conformance is not started if a deny rule is seen to block what it needs',
 test.each([
   ['smoke', 'pass'],
   ['quick', 'fail'],
-])('DNS over TCP is denied, and conformance is %s', async (conformance, status) => {
+])('DNS over TCP is denied, and conformance is %s', async (mode, status) => {
   const target = { address: '10.43.0.10', port: 53, protocol: 'TCP' }
   const scene = {
     ...DENY,
     'check-paths agent-1': { failed: [{ ...target, path: 'dns', to: '', why: 'no answer' }] },
     'check-drops': { drops: [{ ...target, sources: ['10.42.3.10'], isByDenyRule: true }] },
   }
-  expect((await verify(scene, { conformance })).of('conformance').status).toBe(status)
+  expect((await verify(scene, {}, { conformance: { mode } })).of('conformance').status).toBe(status)
 })
 
 const RULE = 'admission webhook "team.example" denied the request'
