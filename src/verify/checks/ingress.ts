@@ -22,12 +22,12 @@ export const ingress: Check = {
     const nodes = [...servers, ...agents]
     const targets = state.exposed.filter((target) => !isTerminatedTarget(target, nodes))
     const silent = findSilent(targets)
-    // The simulated RKE2 runs no containers.
-    if (!silent.length || facts.context.standIns?.().includes('RKE2')) return evaluateIngress(targets, nodes)
     const others = silent.filter((port) => !INGRESS_PORTS.includes(port))
+    // The simulated RKE2 has an ingress controller, but runs no containers of the user's.
+    const mayBeServed = others.length > 0 && !facts.context.standIns?.().includes('RKE2')
     const [hasController, served] = await Promise.all([
       others.length < silent.length && facts.clusterAtOnce().then((cluster) => cluster.ingress !== false),
-      others.length ? facts.servedPorts(others) : [],
+      mayBeServed ? facts.servedPorts(others) : [],
     ])
     return evaluateIngress(targets, nodes, { hasController, served })
   },
