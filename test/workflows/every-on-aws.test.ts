@@ -82,7 +82,10 @@ async function leftovers(): Promise<string[]> {
 test('pr-status-check creates, verifies and deletes a cluster, and reports the status', async () => {
   await start()
   await pass('pr-status-check', PULL)
-  expect(api.statuses.at(-1)).toMatchObject({ state: 'success', description: 'aws cluster, verdict pass' })
+  expect(api.statuses.at(-1)).toMatchObject({
+    state: 'success',
+    description: 'aws cluster, verdict pass (simulated RKE2)',
+  })
   expect(await leftovers()).toEqual([])
 })
 

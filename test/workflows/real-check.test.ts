@@ -17,7 +17,7 @@ test('a pull request gets a cluster on the runner, with its config, its command 
     secrets: { RKE2_RUN_ENV: 'OTHER=unused-value\nTOKEN=s3cr3t-of-the-shop' },
   })
   expect(run.exitCode ? run.log : run.status).toBe(
-    'success: local cluster, verdict pass (not checked: quorum, disk)',
+    'success: local cluster, verdict pass (simulated RKE2; not checked: quorum, disk)',
   )
   expect(resultsOfSix(run)).toEqual(SIX.map(() => 'success'))
   expect(run.log).toMatch(/pr-42-server-1 +Ready/)
