@@ -26,7 +26,8 @@ export const reportOutputs = {
   verdict: '`pass` or `fail`.',
   'skipped-gates':
     'Which of the three main tests (quorum, conformance, connectivity) did not run in full, separated by commas.',
-  caveats: 'What limits a `pass`: omitted checks, missing components, warnings and a simulation. Empty if nothing does.',
+  caveats:
+    'What limits a `pass`: omitted checks, missing components, warnings and a simulation. Empty if nothing does.',
   'report-path': 'Path of the JSON report.',
   'html-path': 'Path of the HTML report.',
   'requests-path': 'Directory with a CSV request log for each drill, upgrade or scale. Empty if none ran.',
