@@ -16,9 +16,8 @@ on:
         options: [create, delete]
         default: create
       balancer-address:
-        description: Address of the API, an unused IPv4 address in the load balancers' network
+        description: Address of the API, an unused IPv4 address in the load balancers' network. Empty for the one that the cluster has
         type: string
-        default: 192.168.10.5
       servers:
         description: Servers (control plane and etcd). default is 3, or as many as the cluster has
         type: choice

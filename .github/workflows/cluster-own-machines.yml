@@ -243,6 +243,7 @@ jobs:
           agents: ${{ inputs.agents }}
           rke2-version: ${{ inputs.rke2-version }}
           ttl: ${{ inputs.ttl }}
+          confirm: ${{ inputs.confirm }}
           config: ${{ inputs.config }}
           registries: ${{ secrets.registries }}
           teardown: ${{ inputs.teardown && 'never' || 'config' }} # the caller's choice overrides config, and the next job carries it out

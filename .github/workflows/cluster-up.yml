@@ -213,7 +213,8 @@ jobs:
           servers: ${{ inputs.servers < 0 && ' ' || inputs.servers }}
           agents: ${{ inputs.agents < 0 && ' ' || inputs.agents }}
           rke2-version: ${{ inputs.rke2-version }}
-          ttl: ${{ inputs.ttl }}
+          ttl: ${{ inputs.ttl || steps.inputs.outputs.ttl }}
+          confirm: ${{ inputs.confirm }}
           config: ${{ inputs.config }}
           registries: ${{ secrets.registries }}
           teardown: ${{ inputs.teardown && 'never' || 'config' }} # the caller's choice overrides config, and the next job carries it out

@@ -38,7 +38,8 @@ export function inputsOf<Shape extends z.ZodRawShape>(
   const rules: InputRules = (value, { typed, invalid }) => [
     ...findFaults(Object.fromEntries(typed.map((name) => [name, value[name]])), {
       invalid: new Set(invalid),
-      assumed: { ...countsIn(shape, value), ...value },
+      // An existing cluster has its address, so a missing one is only reported when the stored settings are known.
+      assumed: { ...countsIn(shape, value), ...value, 'balancer-address': undefined },
     }),
     ...confirmFaults(value),
     ...verifyFaults(value),

@@ -91,13 +91,12 @@ const REPORTED_TOO: Changes = {
 }
 
 const ON_OWN_MACHINES: Changes = {
-  'balancer-address': ['192.168.10.5', /balancer-address: the cluster keeps 192.168.10.7/],
   topology: ['datacenter', isStored('topology', 'datacenter')],
   'small-machines': ['warn', isStored('small-machines', 'warn')],
   'balancer-timeout': ['2h', ({ account }) => has(account.sent, '7200')],
 }
 
-const REFUSED_ON_OWN_MACHINES = { 'machine-network': '192.168.0.0/16', 'balancer-address': '192.168.10.6' }
+const REFUSED_ON_OWN_MACHINES = { 'machine-network': '192.168.0.0/16', 'balancer-address': '192.168.10.5' }
 
 /** The run changes nothing. */
 const REFUSED: Changes = {
@@ -191,7 +190,10 @@ test('a cluster on own machines gets each setting, or the run says why not', asy
   await played.ok(`invite ${site}`)
   for (const [at, role] of (['server', 'balancer', 'balancer'] as const).entries())
     await played.joinOwn({ cluster: 'shop', role, hostname: `${role}-${at}` })
+  expect((await played.run(`up ${site}`)).text).toContain('balancer-address: is required')
   await played.ok(`up ${site} --balancer-address 192.168.10.7 --checks api`)
+  // A repair needs no address.
+  await played.ok(`up ${site} --checks api`)
   expect(await ignoredBy(played, ON_OWN_MACHINES)).toEqual([])
   for (const [name, value] of Object.entries(REFUSED_ON_OWN_MACHINES))
     await played.refused(

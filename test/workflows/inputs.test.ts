@@ -2,7 +2,15 @@ import { readdirSync } from 'node:fs'
 import { describe, expect, test } from '@jest/globals'
 import { settings } from '../../src/decisions/settings/settings.ts'
 import { actionsIn } from './repositories.ts'
-import { actionOf, callInputsOf, type Inputs, ownPath, reusable, workflowOf } from './workflow-files.ts'
+import {
+  actionOf,
+  callInputsOf,
+  type Inputs,
+  ownPath,
+  reusable,
+  textOf,
+  workflowOf,
+} from './workflow-files.ts'
 
 // Settings that a reusable workflow chooses itself, and the name, which it may choose for a temporary cluster.
 const OWN = ['role-to-assume', 'teardown', 'cluster-name', 'environment', 'runs-on', 'run']
@@ -20,6 +28,11 @@ describe.each(reusable)('%s', (file) => {
       const path = ownPath(uses)
       return path ? [actionOf(`${path}/action.yml`).inputs] : []
     })
+
+  test('uses each of its inputs', () => {
+    const used = textOf(file).match(/(?<=\binputs\.)[\w-]+/g)
+    expect(used).toEqual(expect.arrayContaining(Object.keys(callInputsOf(file))))
+  })
 
   test.each(Object.entries(callInputsOf(file)).filter(([name]) => !OWN.includes(name)))(
     '%s has the default of the action that it is for',

@@ -63,11 +63,15 @@ export function desiredSettings(
   const beforeRestart = pick(current, restart.names)
   const unknown = unknownIn(settings)
   const toStore = valuesToStore(spec, settings, situation)
+  // A step that has this input needs a value, unless the cluster has one.
+  const address = situation.names.includes('balancer-address') ? { 'balancer-address': '' } : {}
   const isAppliedByRestart = (name: string) => situation.restarts && restart.names.includes(name)
   return {
     spec,
     faults: [
-      ...validateSettings(settings, chosen).filter(({ input }) => !unknown.includes(input)),
+      ...validateSettings({ ...address, ...settings }, chosen).filter(
+        ({ input }) => !unknown.includes(input),
+      ),
       ...immutableFaults(comparison, chosen),
     ],
     changed: changed

@@ -102,13 +102,10 @@ function assertRestoreUnfinished({ changes, log, spec }: Context): void {
   })
 }
 
-/** The default of the form create-datacenter-cluster.yml. It is also sent if the user leaves the field alone, which must not block a repair. */
-const FORM_ADDRESS = '192.168.10.5'
-
 /** The address of a pair of load balancers is in the servers' certificates. */
 async function assertSameAddress({ balancer, spec }: Context): Promise<void> {
   const host = (await balancer())?.host ?? spec.balancerAddress
-  if (![host, FORM_ADDRESS].includes(spec.balancerAddress))
+  if (host !== spec.balancerAddress)
     throw settingsError([immutableFault('balancer-address', `${host} → ${spec.balancerAddress}`)])
 }
 
