@@ -1,3 +1,4 @@
+import { compact } from '../../runtime/compact.ts'
 import { listNames } from '../../runtime/name-ranges.ts'
 import { pluralize } from '../../runtime/pluralize.ts'
 import { describeSkippedGates, isGate } from './gates.ts'
@@ -54,7 +55,8 @@ function withApplication(report: Report): string {
   if (others.some(({ status }) => status === 'fail')) return healthOf(report)
   if (failed.length) return `${PASSED_CHECKS}your application failed: ${failed.join(', ')}`
   if (refused.length) return `${PASSED_CHECKS}a drill could not run: ${refused.join(', ')}`
-  const spared = describeSpared(report)
+  const unhit = describeSpared(report)
+  const spared = unhit && `, but ${unhit}`
   if (survived.length)
     return `${healthOf(report)}, and your application survived ${survived.join(', ')}${spared}`
   return `${healthOf(report)}${untested.length ? ', but no drill is known to have hit your application' : spared}`
@@ -67,14 +69,14 @@ function describeSpared({ findings }: Report): string {
   const spared = parts.filter((part) => !hit.some(({ name }) => name === part.name))
   const single = [...new Set(spared.flatMap(({ name, singleNode }) => (singleNode ? name : [])))]
   const verbs = single.length > 1 ? 'each run on one node and were' : 'runs on one node and was'
-  if (single.length) return `, but ${listNames(single)} ${verbs} not hit`
+  if (single.length) return `${listNames(single)} ${verbs} not hit`
   const lost = findings.flatMap(({ losses = [] }) => losses.flatMap(({ nodes }) => nodes))
   const stateful = parts.filter((part) => part.stateful && part.pods.some(({ node }) => !lost.includes(node)))
   if (hit.length && stateful.length)
-    return `, but not every pod of ${listNames(stateful.map(({ name }) => name))} was lost`
+    return `not every pod of ${listNames(stateful.map(({ name }) => name))} was lost`
   const frontOf = (some: typeof parts) =>
     listNames(some.flatMap(({ name, foundBy }) => (foundBy === 'probe' ? name : [])))
-  return hit.length && !frontOf(hit) ? `, but ${frontOf(spared)} lost no pod` : ''
+  return hit.length && !frontOf(hit) ? `${frontOf(spared)} lost no pod` : ''
 }
 
 const PASSED_CHECKS = 'passed its checks, but '
@@ -107,9 +109,10 @@ const seriousWarnings = (findings: readonly Finding[]) =>
 export const caveatsOf = (report: Report): string[] => [
   ...(simulationPrefix(report) ? ['simulated RKE2'] : []),
   ...describeLimits(report),
+  ...compact([describeSpared(report)]),
 ]
 
-/** The caveats without the simulation, which a headline names in other words. */
+/** The caveats about the cluster itself. A headline has other places for the simulation and the application. */
 function describeLimits(report: Report): string[] {
   const { findings, topology } = report
   const gates = describeSkippedGates(report)

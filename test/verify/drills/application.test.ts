@@ -5,7 +5,7 @@ import { afterAll, expect, test } from '@jest/globals'
 import { verifyHa } from '../../../src/operations/verify/definition.ts'
 import { parseInputs } from '../../../src/runtime/inputs.ts'
 import { etcd } from '../../../src/verify/checks/etcd.ts'
-import { headlineOf } from '../../../src/verify/report/conclusion.ts'
+import { caveatsOf, headlineOf } from '../../../src/verify/report/conclusion.ts'
 import { verifyWith } from '../../../src/verify/verify-cluster.ts'
 import { verifyOptions } from '../../../src/verify/verify-inputs.ts'
 import { podOf } from '../../decisions/workloads/a-diagnosis-input.ts'
@@ -128,6 +128,7 @@ async function drill(
     finding,
     drills: report.findings.filter(({ kind }) => kind === 'drill'),
     headline: headlineOf(report),
+    caveats: caveatsOf(report),
     verdict: report.verdict,
     power,
     awaySeconds: (seen.backAt - seen.cutAt) / 1000,
@@ -357,9 +358,10 @@ test('stateful pods are lost even if the pods behind the URL are unknown', async
   expect(verdict).toBe('fail')
 })
 
-test('the headline says if stateful pods on agents were not lost', async () => {
-  const { finding, headline } = await drill(SPREAD, {}, {}, withRedis(['server-1', 'agent-1']))
+test('the headline and the caveats say if stateful pods on agents were not lost', async () => {
+  const { finding, headline, caveats } = await drill(SPREAD, {}, {}, withRedis(['server-1', 'agent-1']))
   expect(headline).toMatch(/, but not every pod of StatefulSet data\/redis was lost$/)
+  expect(caveats).toContain('not every pod of StatefulSet data/redis was lost')
   expect(finding.facts).toContain('Stateful pods that this drill did not lose: redis-1 on pr-42-agent-1')
 })
 
