@@ -49,7 +49,7 @@ interface Explanation {
 /** A new agent writes Cilium's config and its plugin again. */
 function explainCni({ kind, file, plugin }: z.output<typeof cniFault>): Explanation {
   const evidence = 'containerd uses only the first CNI config, in the order of their names'
-  const change = `move ${file} out of its directory, unless other software on that node needs it.`
+  const change = `move ${file} out of its directory, unless other software on that node needs it`
   return {
     'no-config': {
       cause: `${file} has no CNI config`,

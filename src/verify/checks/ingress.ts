@@ -132,6 +132,7 @@ function someDown(targets: readonly TargetHealth[], nodes: readonly ClusterNode[
     'ingress-degraded',
     `no ingress controller responds on port ${portsOf(down).join(' and ')} of ${formatNames(on)}`,
     'Restart the controller’s pod on that node, and check the node’s firewall. If your controller runs only on some nodes, this warning is expected.',
-    { on },
+    // In a new cluster, the nodes pass the health checks one after the other.
+    { on, temporary: true },
   )
 }

@@ -44,6 +44,10 @@ const exposedTo = (port: number, ...states: string[]) =>
     reason: '',
     description: '',
   }))
+test('a node that has yet to pass the health checks is waited for', () => {
+  expect(evaluateIngress(exposedTo(80, 'healthy', 'unhealthy'), servers)).toMatchObject({ temporary: true })
+})
+
 cases('ingress', [
   [
     'one node does not answer',
