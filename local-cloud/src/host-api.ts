@@ -2,6 +2,7 @@ import { readFile } from 'node:fs/promises'
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import { join } from 'node:path'
 import { json } from 'node:stream/consumers'
+import { setTimeout as sleep } from 'node:timers/promises'
 import * as z from 'zod'
 import { messageOf } from '../../src/runtime/errors.ts'
 import type { PublishedPorts } from './host/access/publish-ports.ts'
@@ -13,6 +14,8 @@ import { isOnSite, siteMachine } from './machines/site.ts'
 import { faultSchema } from './simulated-aws/fault-options.ts'
 import { listExistingResources } from './simulated-aws/world/existing-resources.ts'
 import type { World } from './simulated-aws/world/world.ts'
+
+const LISTENER_MS = 10_000
 
 export interface HostApi {
   world: World
@@ -72,7 +75,11 @@ export function createHostApi({
     'GET /_local-cloud/balancers': balancers,
     'POST /_local-cloud/ports': async (request) => {
       const { host, port, hostPort } = portRequest.parse(await json(request))
-      await ports.publish(hostPort, { addresses: cloud.names()[host] ?? [], port })
+      const listener = () => ({ addresses: cloud.names()[host] ?? [], port })
+      // provision-nodes asks while the load balancer is still provisioning.
+      const deadline = performance.now() + LISTENER_MS
+      while (!ports.isOpen(listener()) && performance.now() < deadline) await sleep(50)
+      await ports.publish(hostPort, listener())
       return {}
     },
     'POST /_local-cloud/service-ranges': async (request) => {

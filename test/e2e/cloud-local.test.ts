@@ -99,6 +99,15 @@ step('the post steps leave nothing', async () => {
   expect(posts.at(-1)?.log).not.toMatch(/deleting|kernel log/)
 })
 
+test('the separate actions open an exposed port too, and install-cilium claims no verdict', async () => {
+  job = startJob(runner.env, runner.enter)
+  const provisioned = await job.uses('provision-nodes', { ...inputs, expose: '80' })
+  expect(provisioned.log).not.toContain('::warning')
+  await job.uses('bootstrap-first-server', {})
+  const { log } = await job.uses('install-cilium', {})
+  expect(log).toMatch(/ is up, but not verified yet: .*port 80 at 127\.0\.0\.1:80$/)
+})
+
 test('after the local cloud was killed, later steps fail instead of using AWS, and the post step explains', async () => {
   job = startJob({ ...runner.env, RUNNER_DEBUG: '1' }, runner.enter)
   const up = await job.uses('cluster', { ...inputs, 'cluster-name': 'shop' }, /provision-nodes/)

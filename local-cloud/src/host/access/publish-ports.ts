@@ -16,6 +16,8 @@ interface Listener {
 }
 
 export interface PublishedPorts {
+  /** Whether the listener is open. Those of a new load balancer are not until it is active. */
+  isOpen(listener: Listener): boolean
   /** Forwards a port of the host's loopback to a listener of a load balancer. @throws Error with the reason, such as EADDRINUSE */
   publish(port: number, listener: Listener): Promise<void>
   /** `127.0.0.1:80`, if the listener is published. */
@@ -31,6 +33,7 @@ export function createPublishedPorts(): PublishedPorts {
   const socketOf = ({ addresses: [address = ''], port }: Listener) =>
     listeners.find((one) => one.port === port && one.addresses.includes(address))?.socket ?? ''
   return {
+    isOpen: (listener) => Boolean(socketOf(listener)),
     async publish(port, listener) {
       const socket = socketOf(listener)
       if (!socket) throw new Error('the load balancer has no such listener')
