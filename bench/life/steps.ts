@@ -68,7 +68,8 @@ export function stepsOf(act: Act, { first, last, source }: Releases): Record<str
 
   const steps = {
     async start() {
-      const config = JSON.stringify(SIZE)
+      // Without a short ttl, a machine that shuts down keeps its disk, and isn't lost.
+      const config = JSON.stringify({ ...SIZE, ttl: '4h' })
       await uses('provision-nodes', { cloud: 'local', config, 'rke2-version': first, ...source })
       for (const action of SIX.slice(1)) await uses(action)
       await shop.install()
