@@ -16,7 +16,7 @@ on:
         options: [create, delete]
         default: create
       balancer-address:
-        description: Address of the API, an unused IPv4 address in the load balancers' network. Empty for the one that the cluster has
+        description: Address of the API, an unused IPv4 address in the load balancers' network. A new cluster needs it
         type: string
       servers:
         description: Servers (control plane and etcd). default is 3, or as many as the cluster has

@@ -56,6 +56,9 @@ const CREATES = /rke2-action(@|\/\.github\/workflows\/cluster-(up|own-machines)\
 /** Inputs of the reusable workflows alone. */
 const NOT_OURS = ['role-to-assume', 'environment', 'runs-on']
 
+/** What a user must type into a form for a new cluster. */
+const TYPED: Values = { 'balancer-address': '10.0.0.5' }
+
 /** `uses: org/rke2-action@v1` with its inputs. Expressions have the default of the form, or are left out. */
 const callsIn = (calls: readonly z.output<typeof call>[], form: Record<string, { default?: unknown }> = {}) =>
   calls.flatMap(({ uses = '', with: given }): Values[] => {
@@ -63,7 +66,7 @@ const callsIn = (calls: readonly z.output<typeof call>[], form: Record<string, {
     const textOf = (name: string, value: unknown) => {
       if (name === 'cluster-name') return String(value).replaceAll(/\$\{\{.*?\}\}/g, 'x1')
       const [, field] = /^\$\{\{ inputs\.([\w-]+) \}\}$/.exec(String(value)) ?? []
-      return field ? String(form[field]?.default ?? '') : String(value)
+      return field ? String(form[field]?.default ?? TYPED[field] ?? '') : String(value)
     }
     // A step makes up a name that is missing.
     const all = Object.entries({ 'cluster-name': 'x1', ...given }).map(

@@ -59,7 +59,7 @@ describe('a running component that a new file leaves out', () => {
   test.each([
     ["upgrade shop --rke2-config '{debug: true}'", 'ingress-controller'],
     ["up shop --rke2-config '{debug: true}'", 'ingress-controller'],
-    ["uses join-servers shop --rke2-config '{debug: true}'", 'ingress-controller'],
+    ["uses bootstrap-first-server shop --rke2-config '{debug: true}'", 'ingress-controller'],
     ["up shop --cilium-values '{debug: {enabled: true}}'", 'l2announcements.enabled'],
     ["uses install-cilium shop --cilium-values '{debug: {enabled: true}}'", 'l2announcements.enabled'],
   ])('stays, because %s is refused', async (line, key) => {
