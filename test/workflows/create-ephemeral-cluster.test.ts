@@ -80,8 +80,13 @@ test.each([
   expect(calls[0]?.inputs['ttl'] ?? '').toBe(ttl)
 })
 
-test('teardown: always needs no ttl, although another job deletes the cluster', async () => {
-  const { calls } = await create({ teardown: 'always', ttl: '' })
+test('without a ttl, provision-nodes gets the one that check-inputs gives to teardown: always', async () => {
+  const { calls } = await stubbed.run({
+    workflow: 'create-ephemeral-cluster',
+    event: 'workflow_dispatch',
+    inputs: { ...TYPED, teardown: 'always', ttl: '' },
+    outputs: { 'check-inputs': { ttl: '4h' } },
+  })
   expect(calls[0]?.inputs['ttl']).toBe('4h')
 })
 

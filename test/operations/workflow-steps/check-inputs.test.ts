@@ -100,3 +100,11 @@ test('in the workflow’s command, only what deletes or restarts machines needs 
   expect(names.filter((name) => inWorkflow({ name }, env).withoutName)).toEqual(['load', 'exec'])
   expect(inWorkflow({ name: 'load' }, {})).toEqual({ name: 'load' })
 })
+
+test.each([
+  [{ teardown: 'always' }, '4h'],
+  [{ teardown: 'always', file: 'ttl: 2h' }, undefined],
+  [{}, undefined],
+])('a call with %j gets the ttl %s', async (values, ttl) => {
+  expect((await check(values)).outputs.ttl).toBe(ttl)
+})
