@@ -19,7 +19,7 @@ export interface Orders {
 export const NO_END = Number.POSITIVE_INFINITY
 const BACKSTOP = '4h'
 
-export const repositoryOfJob = ({ isAction, options }: CommandLine): string | undefined =>
+const repositoryOfJob = ({ isAction, options }: CommandLine): string | undefined =>
   isAction ? (options['env:GITHUB_REPOSITORY'] ?? 'acme/shop') : undefined
 
 export const newOrders = (line: CommandLine): Orders => ({
