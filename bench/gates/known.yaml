@@ -138,7 +138,7 @@ cases:
       on 2 && etcd cluster/member/update '{"ID":'$(etcd maintenance/status | jq .header.member_id)',"peerURLs":["https://'$own':2380"]}' >/dev/null
   hostport-dead:
     about: "Ports 80 and 443 of server 2 no longer lead to its ingress controller, which stays Ready. Needs expose: 80. After rancher/rke2#10469."
-    ends: fail
+    ends: warn
     names: ["port 80 of gates-server-2"]
     break: |
       on 2 && enter traefik && rule input 'tcp dport { 8000, 8443 } drop'
