@@ -24,7 +24,10 @@ export const nodes: readonly Permission[] = [
   ...anywhere(verify, 'cancel scripts', 'ssm:CancelCommand'),
   ...anywhere(deploy, 'check which machines are registered', 'ssm:DescribeInstanceInformation'),
   ...on(PARAMETER, deploy, 'store secrets and settings', ['ssm:PutParameter', 'ssm:AddTagsToResource']),
-  ...on(PARAMETER, deploy, 'read secrets and settings', ['ssm:GetParameter']),
+  ...on(PARAMETER, deploy, 'read secrets, settings and leases', [
+    'ssm:GetParameter',
+    'ssm:GetParametersByPath',
+  ]),
   ...on(SETTINGS, ['verify'], 'read the cluster’s settings', ['ssm:GetParameter']),
   ...on('ssm:*::parameter/aws/service/*', deploy, 'look up public images', ['ssm:GetParameter']),
   ...anywhere(
@@ -36,7 +39,7 @@ export const nodes: readonly Permission[] = [
 ]
 
 export const leases: readonly Permission[] = [
-  ...on(LEASE, keepAndRemove, 'check which run is using the cluster', ['ssm:GetParametersByPath']),
+  ...on(LEASE, remove, 'check which run is using the cluster', ['ssm:GetParametersByPath']),
   ...on(LEASE, deploy, 'release the lease', ['ssm:DeleteParameters']),
   ...on(LEASE, remove, 'take a lease, so that no other run uses the cluster during its deletion', [
     'ssm:PutParameter',

@@ -3,7 +3,7 @@ import { names, OWN_PATH } from '../state/names.ts'
 import type { Tags } from '../state/tags.ts'
 import { iamRegion } from '../values/partitions.ts'
 import { permissions } from './all-permissions.ts'
-import { type ArnScope, OWN_ROLE, type Permission, type PolicyRole } from './permission.ts'
+import { type ArnScope, LEASE, OWN_ROLE, type Permission, type PolicyRole } from './permission.ts'
 import { statementsOf } from './role-policy.ts'
 
 /** A request for IAM's policy simulator: are these actions allowed on these resources, with this context? */
@@ -31,6 +31,10 @@ const OPTIONAL =
 // Only the user's own machines need these actions, and a plan covers only EC2.
 const OUTSIDE_EC2 = ['ssm:DeleteActivation', 'ssm:DeregisterManagedInstance']
 
+/** Only leases must be read by their path. Other parameters can be listed instead. */
+const toEssential = (right: Permission): Permission =>
+  right.action === 'ssm:GetParametersByPath' ? { ...right, resource: LEASE } : right
+
 /** What the caller must be allowed to do for a run: one request per statement of the generated policies. */
 export function simulatedRequests(
   roles: readonly PolicyRole[],
@@ -42,7 +46,7 @@ export function simulatedRequests(
     (ownRole || !right.resource.startsWith('iam::')) &&
     (endpoints || !/^(ec2:CreateVpcEndpoint|route53:)/.test(right.action))
   return roles.flatMap((role) =>
-    statementsOf(permissions.filter(needed), role, place.partition).flatMap(
+    statementsOf(permissions.filter(needed).map(toEssential), role, place.partition).flatMap(
       ({ Action, Resource, Condition }) =>
         byRegion(Action).map((actions) => ({
           actions,

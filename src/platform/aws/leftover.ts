@@ -28,7 +28,7 @@ export interface Search {
   readonly isOurs?: (one: Leftover) => boolean
   /** Ids to leave out, whatever their tags. */
   readonly except?: readonly string[]
-  /** Without it, a cluster's own load balancer and target groups are looked up by name. */
+  /** Without it, a cluster's own load balancer, target groups and parameters are looked up by name. */
   readonly scan?: RegionScan | undefined
 }
 

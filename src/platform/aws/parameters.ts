@@ -5,6 +5,7 @@ import {
   ListTagsForResourceCommand,
   PutParameterCommand,
   paginateDescribeParameters,
+  paginateGetParametersByPath,
   type SSMClient,
   type Tag,
 } from '@aws-sdk/client-ssm'
@@ -109,9 +110,27 @@ const listOwnShared = shareCalls((ssm: SSMClient) => listParameters(ssm, OWN_PAT
 export const listOwnParameters = (ssm: SSMClient, scan?: RegionScan): Promise<ListedParameter[]> =>
   listOnce(scan, 'parameters', () => listOwnShared(ssm))
 
-/** Names of all parameters below a path. */
+/** The parameters below a cluster's paths. Only a role that may read them can look them up, so other roles go through the region. */
+export async function lookUpParameters(
+  ssm: SSMClient,
+  paths: readonly string[],
+): Promise<Omit<ListedParameter, 'kmsKey'>[]> {
+  const lookUp = (Path: string) =>
+    allPages(paginateGetParametersByPath({ client: ssm }, { Path, Recursive: true }), 'Parameters')
+  const found = await ignoreErrors(['AccessDenied'], Promise.all(paths.map(lookUp)))
+  if (!found) return below(paths, await listOwnParameters(ssm))
+  return found.flat().map(({ Name: name = '', LastModifiedDate }) => ({
+    name,
+    writtenAt: LastModifiedDate?.getTime() ?? Number.NaN,
+  }))
+}
+
+export const below = (paths: readonly string[], listed: readonly ListedParameter[]): ListedParameter[] =>
+  listed.filter(({ name }) => paths.some((path) => name.startsWith(`${path}/`)))
+
+/** Names of all parameters below one of a cluster's paths. */
 export const findParameters = async (ssm: SSMClient, path: string): Promise<string[]> =>
-  (await listParameters(ssm, path)).map(({ name }) => name)
+  (await lookUpParameters(ssm, [path])).map(({ name }) => name)
 
 /** Tags of a parameter; empty if it does not exist. */
 export const parameterTags = (ssm: SSMClient, name: string): Promise<Tags> =>

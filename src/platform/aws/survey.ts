@@ -1,7 +1,7 @@
 import { type ClusterView, viewOf } from '../../decisions/state/cluster-view.ts'
-import { names, OWN_PATH, roleNames } from '../../decisions/state/names.ts'
+import { names, roleNames } from '../../decisions/state/names.ts'
 import { tagKeys } from '../../decisions/state/tags.ts'
-import { findTaggedBalancers, findTaggedTargetGroups } from '../balancer/tagged-balancers.ts'
+import { findTaggedBalancers, findTaggedTargetGroups, namedCluster } from '../balancer/tagged-balancers.ts'
 import type { AwsClients } from './clients.ts'
 import { findActivations, findHybridNodes } from './hybrid-nodes.ts'
 import { findInstances, type TaggedInstance } from './instances.ts'
@@ -10,7 +10,7 @@ import { findInterfaces, findVolumes } from './leftovers.ts'
 import { migrateView } from './migrate-view.ts'
 import { findEndpoints, findGateways, findRouteTables, findSubnets, findVpcs } from './network-leftovers.ts'
 import { ownInstanceProfile } from './own-instance-profile.ts'
-import { listOwnParameters, parameterTags } from './parameters.ts'
+import { below, listOwnParameters, lookUpParameters, parameterTags } from './parameters.ts'
 import type { RegionScan } from './region-scan.ts'
 import { describeRoleAndProfile, findClusterRoles } from './roles.ts'
 import { findSecurityGroups } from './security-groups.ts'
@@ -89,15 +89,19 @@ export const leftoverOfInstance = ({ id, node, tags }: TaggedInstance): Leftover
   name: node ? `${node.prefix ? `${tags[tagKeys.cluster]}’s copy of ` : ''}${node.name} (${id})` : id,
 })
 
-async function findTaggedParameters(
-  { ssm }: AwsClients,
-  { cluster, scan, except }: Search,
-): Promise<Leftover[]> {
-  const paths = cluster ? [`${names.parameters(cluster)}/`, `${names.settings(cluster)}/`] : [OWN_PATH]
+async function parametersOf(ssm: AwsClients['ssm'], search: Search) {
+  const { cluster, scan } = search
+  if (!cluster) return listOwnParameters(ssm, scan)
+  const paths = [names.parameters(cluster), names.settings(cluster)]
+  return namedCluster(search)
+    ? lookUpParameters(ssm, paths)
+    : below(paths, await listOwnParameters(ssm, scan))
+}
+
+async function findTaggedParameters({ ssm }: AwsClients, search: Search): Promise<Leftover[]> {
+  const { cluster, except } = search
   const skipped = new Set(except)
-  const found = (await listOwnParameters(ssm, scan)).filter(
-    ({ name }) => paths.some((path) => name.startsWith(path)) && !skipped.has(name),
-  )
+  const found = (await parametersOf(ssm, search)).filter(({ name }) => !skipped.has(name))
   const tagged = found.map(async ({ name, writtenAt }) => ({
     id: name,
     name,
