@@ -42,10 +42,17 @@ test.each(['down shop', 'uses teardown shop', 'down shop --as-of 2027-01-05T00:0
 
 test('a new cluster reads no tags of other people’s target groups', async () => {
   const { ok, reads } = await crowded()
-  const { calls } = await ok(`up new ${SMALLEST}`)
+  await ok(`up new ${SMALLEST}`)
   expect(reads.ofForeignTags).toBe(0)
-  expect(count(calls, 'DescribeParameters')).toBe(1)
 })
+
+test.each([`up new ${SMALLEST}`, 'up shop --checks api', 'up shop --checks api --ttl 2d', 'plan shop'])(
+  '%s does not list the parameters of the region',
+  async (line) => {
+    const { ok } = await crowded()
+    expect(count((await ok(line)).calls, 'DescribeParameters')).toBe(0)
+  },
+)
 
 test('a target group with our tag is deleted, whatever its name', async () => {
   const { create, ok, world } = await crowded()
@@ -69,14 +76,34 @@ test('the proof finds a resource that got our tag, and a parameter that was writ
   expect(world.parameters.has(name)).toBe(false)
 })
 
-test('list goes through the region once, and makes at most six calls for each further cluster', async () => {
+test('list goes through the region once, and makes a dozen calls for each further cluster', async () => {
   const { ok, reads } = await crowded()
   const ofFour = await ok('list')
   expect(reads.ofForeignTags).toBe(1)
   expect(count(ofFour.calls, 'DescribeParameters')).toBe(1)
   await ok(`up pr-4 ${SMALLEST}`)
   const ofFive = await ok('list')
-  expect(ofFive.calls.length - ofFour.calls.length).toBeLessThanOrEqual(6)
+  expect(ofFive.calls.length - ofFour.calls.length).toBeLessThanOrEqual(13)
+})
+
+test('list shows a protection that is only on one parameter', async () => {
+  const { call, ok } = await crowded()
+  await call('ssm', 'AddTagsToResource', {
+    ResourceType: 'Parameter',
+    ResourceId: '/rke2-action/shop/kubeconfig',
+    Tags: [{ Key: 'rke2-action:expires-at', Value: '9999-12-31T23:59:59Z' }],
+  })
+  const clusters = JSON.parse((await ok('list --json')).outputs['clusters'])
+  expect(clusters).toContainEqual(expect.objectContaining({ name: 'shop', protected: true }))
+})
+
+test('list shows a hold that is only on a role', async () => {
+  const { call, ok, world } = await crowded()
+  const RoleName = [...world.roles.keys()].find((name) => name.startsWith('rke2-shop-'))
+  const until = '2031-03-01T19:00:00Z'
+  await call('iam', 'TagRole', { RoleName, Tags: [{ Key: 'rke2-action:hold-until', Value: until }] })
+  const clusters = JSON.parse((await ok('list --json')).outputs['clusters'])
+  expect(clusters).toContainEqual(expect.objectContaining({ name: 'shop', expiresAt: until }))
 })
 
 test('list shows a hold on a role once the machines have expired', async () => {

@@ -12,7 +12,6 @@ import { clusterNodes } from '../../decisions/state/nodes.ts'
 import { latestTime, timeTag } from '../../decisions/state/tags.ts'
 import { compareVersions } from '../../decisions/values/compare-versions.ts'
 import { ownMachines } from '../../features/own-machines/platform/own-machines.ts'
-import { hybridNodes, roles } from '../../phases/leftovers/access.ts'
 import { tryFindAll } from '../../phases/leftovers/find-resources.ts'
 import { findObstacle } from '../../phases/leftovers/locks.ts'
 import { endpoints } from '../../phases/leftovers/network.ts'
@@ -80,11 +79,10 @@ export async function listClusters(context: ListContext, scan = newScan()): Prom
 
 async function describe(context: Region, cluster: SurveyedCluster): Promise<ListedCluster> {
   const { aws } = context
-  const { name, found, instances, isLive, createdAt } = cluster
+  const { name, found, instances, unlistedKinds, createdAt } = cluster
   const hasEndpoints = found.some(({ kind }) => kind === endpoints)
   const [byName, { servers, agents, versions, applied }, settings, spent, hold] = await Promise.all([
-    // These can only be listed by cluster, or only by a sweep's role.
-    tryFindAll(aws, { cluster: name }, isLive ? [] : [roles, hybridNodes]),
+    tryFindAll(aws, { cluster: name }, unlistedKinds),
     nodesOf(context, cluster),
     ignoreErrors(['AccessDenied'], readSettings(aws.ssm, name)),
     costSoFar(context, name, { instances, balancers: ownBalancers(cluster), hasEndpoints }),

@@ -2,9 +2,10 @@ import type { Context } from '../../context/context.ts'
 import { isDeletionRecord, names, OWN_PATH, roleNames } from '../../decisions/state/names.ts'
 import { tagKeys, timeOfTag } from '../../decisions/state/tags.ts'
 import { classicBalancers } from '../../phases/balancer/balancer-leftovers.ts'
-import { parameters, roles } from '../../phases/leftovers/access.ts'
+import { hybridNodes, parameters, roles } from '../../phases/leftovers/access.ts'
 import { allKinds } from '../../phases/leftovers/all-kinds.ts'
 import { type Found, tryFindAll } from '../../phases/leftovers/find-resources.ts'
+import type { Kind } from '../../phases/leftovers/kind.ts'
 import { machines } from '../../phases/leftovers/machines.ts'
 import { ANY_STATE, findInstances, isEnding, type TaggedInstance } from '../../platform/aws/instances.ts'
 import { listOwnParameters } from '../../platform/aws/parameters.ts'
@@ -19,8 +20,8 @@ export interface SurveyedCluster {
   readonly found: readonly Found[]
   /** Also those that were terminated within the last hour. */
   readonly instances: readonly TaggedInstance[]
-  /** Whether it has EC2 machines that have not expired. Then `found` lacks its roles, and all parameters but the token. */
-  readonly isLive: boolean
+  /** What `found` lacks, because it can only be listed by cluster, or only by a sweep's role. */
+  readonly unlistedKinds: readonly Kind[]
   /** When its oldest parameter was written, in milliseconds since the epoch; NaN if unknown. */
   readonly createdAt: number
 }
@@ -30,8 +31,13 @@ const CLUSTER_IN_NAME = new RegExp(`^${OWN_PATH}(?:settings\\.)?([^/.]+)/`)
 const clusterOfParameter = (name: string) => CLUSTER_IN_NAME.exec(name)?.[1]
 
 /**
- * Finds all that a killed run may have left, as far as the role may list it. The tags of each parameter and role take a call of their own, so
- * they are read only where they may decide whether a cluster exists, or has expired.
+ * The tags of each parameter and role take a call of their own, which doubles the calls for a cluster. With more running clusters than this, they
+ * are read only where they may decide whether a cluster exists, or has expired.
+ */
+const MOST_READ_IN_FULL = 50
+
+/**
+ * Finds all that a killed run may have left, as far as the role may list it.
  * @throws if EC2 doesn't list machines
  */
 export async function surveyRegion(
@@ -48,11 +54,12 @@ export async function surveyRegion(
     !isEnding(instance) && timeOfTag(instance.tags[tagKeys.expiresAt]) > clock.now()
   const live = new Set(instances.filter(isLiveInstance).map(({ tags }) => tags[tagKeys.cluster] ?? ''))
   const parametersOfCluster = groupBy(listed, ({ name }) => clusterOfParameter(name) ?? '')
+  const isCrowded = live.size > MOST_READ_IN_FULL
   const except = [...live].flatMap((cluster) => [
     ...Object.values(roleNames(cluster, aws.region)),
     ...(parametersOfCluster.get(cluster) ?? [])
       .map(({ name }) => name)
-      .filter((name) => name !== names.token(cluster)),
+      .filter((name) => isCrowded && name !== names.token(cluster)),
   ])
   const others = allKinds.filter((kind) => ![machines, classicBalancers, parameters, roles].includes(kind))
   const searches = await Promise.all([
@@ -70,12 +77,14 @@ export async function surveyRegion(
         .filter(({ id }) => kind !== parameters || clusterOfParameter(id) || isDeletionRecord(id))
         .map((resource) => ({ kind, resources: [resource] })),
   )
+  const unlistedOfLive = isCrowded ? [] : [roles]
   return [...groupBy(all, ({ resources }) => resources[0]?.tags[tagKeys.cluster] ?? '')]
     .toSorted(([a], [b]) => a.localeCompare(b))
     .map(([name, found]) => {
       // A cluster has parameters from its creation, or the invitation of its machines, to its end.
       const times = (parametersOfCluster.get(name) ?? []).flatMap(({ writtenAt }) => writtenAt || [])
       const createdAt = times.length ? Math.min(...times) : Number.NaN
-      return { name, found, instances: instancesOfCluster.get(name) ?? [], isLive: live.has(name), createdAt }
+      const unlistedKinds = live.has(name) ? unlistedOfLive : [roles, hybridNodes]
+      return { name, found, instances: instancesOfCluster.get(name) ?? [], unlistedKinds, createdAt }
     })
 }
