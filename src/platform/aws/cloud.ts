@@ -31,7 +31,7 @@ export interface Cloud {
 }
 
 const aws: Cloud = {
-  slowPolling: { growth: 2 },
+  slowPolling: { firstPauseMs: 2_000, growth: 2 },
   isOnThisMachine: false,
   hasPrices: true,
   hasSeparateHosts: true,
