@@ -21,7 +21,7 @@ export interface Balancer {
   /** Sets the servers that receive connections. Undefined if the load balancer finds them by itself. */
   passTo?(reach: BalancerReach, servers: readonly ClusterNode[]): Promise<void>
   /** Fails unless the load balancer can replace a machine of its own. Undefined where AWS sees to that. */
-  assertFailover?(reach: Pick<BalancerReach, 'runner' | 'log'>): Promise<void>
+  assertFailover?(reach: Pick<BalancerReach, 'runner'>): Promise<void>
   /** Sends a machine that is leaving no more connections. Undefined where `passTo` does that. */
   release?(aws: AwsClients, machine: ClusterNode): Promise<void>
 }

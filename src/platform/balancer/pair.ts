@@ -12,7 +12,7 @@ import { thisStep } from '../../runtime/next-step.ts'
 import { withoutControlCharacters } from '../../runtime/printable-text.ts'
 import type { AwsClients } from '../aws/clients.ts'
 import { findParameters, tagParameter } from '../aws/parameters.ts'
-import { answersOf, failureOf } from '../nodes/node-failure.ts'
+import { answersOf, failureOf, nodeAnswersOf } from '../nodes/node-failure.ts'
 import type { Balancer, BalancerReach, BalancerSide } from './balancer.ts'
 import {
   awaitBalancer,
@@ -138,19 +138,17 @@ async function passTo(
 // keepalived starts a check every second, and one may take 15 s on a busy machine.
 const PROOF_SECONDS = 30
 
-/** A side that doesn't answer only causes a warning, like one that is offline. */
+/** A side that is offline must not block a repair of the cluster. The check `balancer` fails for it. */
 async function assertFailover(
-  { runner, log }: Pick<BalancerReach, 'runner' | 'log'>,
+  { runner }: Pick<BalancerReach, 'runner'>,
   { sides }: BalancerPair,
 ): Promise<void> {
   const online = sides.filter((side) => side.online)
-  const outcomes = online.length ? await runner.run(proveCheck(PROOF_SECONDS), online) : []
-  const failures = outcomes.flatMap(failureOf)
-  if (failures.length && failures.length === outcomes.length) throwAll(failures)
-  for (const failure of failures) log.warning(failure.message)
-  const faults = outcomes.flatMap((outcome) => {
-    const fault = outcome.ok && describeProof(outcome.answer)
-    return fault ? `${outcome.node.name}: ${fault}` : []
+  if (!online.length) return
+  const proofs = nodeAnswersOf(await runner.run(proveCheck(PROOF_SECONDS), online))
+  const faults = proofs.flatMap(({ node, answer }) => {
+    const fault = describeProof(answer)
+    return fault ? `${node.name}: ${fault}` : []
   })
   if (faults.length)
     throw new UserError(`the load balancer can’t fail over\n${faults.join('\n')}`, {

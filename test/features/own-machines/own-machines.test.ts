@@ -172,6 +172,12 @@ test.each([
   )
 })
 
+test('a pair is not ready if the health check can’t be tried on one machine', async () => {
+  const { context, amend } = await joinedPair()
+  amend('prove-check', ({ machine }) => (machine.hostname === 'hv-6' ? failing('flock: not found')() : {}))
+  await expect(runPhases(clusterPhases, context)).rejects.toThrow(/hv-6.*flock: not found/s)
+})
+
 test('a range that the site uses is refused, and the suggested one is accepted', async () => {
   const { context, contextOf, facts, ran } = await joinedSite({ servers: 1, agents: 0 })
   facts['hv-1'] = {
