@@ -15,8 +15,9 @@ from lib import node, vrrp
 # A router may have thousands. Those in the cluster's ranges are reported first.
 MAX_NETWORKS = 60
 CILIUM_DEVICE = re.compile(r'cilium_\w+|lxc_health|lxc[0-9a-f]{12}')
-# Cilium replaces their routes (cilium/cilium, pkg/datapath/linux/linux_defaults).
-CILIUM_TABLES = ('2004', '2005')
+# Cilium replaces their routes (cilium/cilium, pkg/datapath/linux/linux_defaults). It empties IPsec's table 200
+# at each start, even without IPsec (issue 38531).
+CILIUM_TABLES = ('200', '2004', '2005')
 RESOLVER_FILES = ('/etc/resolv.conf', '/run/systemd/resolve/resolv.conf')
 
 
@@ -65,6 +66,11 @@ def read_routes() -> list[Route]:
                 Route(found.group(1) or 'unicast', network, device, gateway, source, table or 'main')
             )
     return routes
+
+
+def has_routes(table: str) -> bool:
+    """Asks by number, as a list of all routes shows the owner's name for a table. An unused one is an error."""
+    return bool(node.output_of('sh', '-c', f'ip -4 route show table {table} 2>/dev/null'))
 
 
 def choose_address(addresses: list[Address], routes: list[Route], floating: list[str]) -> str:
@@ -240,6 +246,6 @@ def describe(role: str, stage: str) -> dict[str, object]:
         'bridge': bridge_with(address, addresses),
         'taken': find_taken(),
         'ciliumDevices': re.findall(r'^\d+: (cilium_\w+)', '\n'.join(ip('link')), re.MULTILINE),
-        'ciliumTables': [table for table in CILIUM_TABLES if any(route.table == table for route in routes)],
+        'ciliumTables': [table for table in CILIUM_TABLES if has_routes(table)],
         'diversion': find_diversion(address, routes),
     }

@@ -58,6 +58,17 @@ echo nameserver 10.43.0.53 >/etc/resolv.conf`)
   expect(facts).toMatchObject({ ciliumDevices: ['cilium_host'], ciliumTables: ['2004'], diversion: '' })
 })
 
+test.each([
+  ['by its number', 'ip route add default via 192.168.10.2 table 200'],
+  [
+    'by a name',
+    `mount -t tmpfs none /etc/iproute2; echo 200 storage >/etc/iproute2/rt_tables
+ip route add default via 192.168.10.2 table storage`,
+  ],
+])('a machine reports table 200, which Cilium empties, if it is known %s', (_, script) => {
+  expect(factsAfter(script)).toMatchObject({ ciliumTables: ['200'] })
+})
+
 const VPN = `ip address add 10.8.0.2/24 dev eth1
 ip route add default dev eth1 table 51820
 ip rule add pref 200 not fwmark 0xca6c lookup 51820`
