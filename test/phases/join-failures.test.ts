@@ -122,6 +122,16 @@ describe('a join that can’t work is red within a minute, in one error for all 
     expect(log).toContain('The end of RKE2’s log on pr-42-agent-1\nthe journal')
   })
 
+  test('an address of the load balancer that a node can’t reach, for which either may be at fault', async () => {
+    const { error, seconds } = await join(({ to }) => ({
+      joinAddress: '192.168.10.5',
+      paths: [to(9345), to(9345, 'silent', { host: '192.168.10.5' })],
+      errors: [NO_CA],
+    }))
+    expect(error).toFailWith('node-failed', 'reaches the servers, but not', 'ip neigh show 192.168.10.5')
+    expect(seconds).toBeLessThan(100)
+  })
+
   test('etcd’s port between servers', async () => {
     const { error } = await join(
       ({ to }) => ({ paths: [to(9345), to(2379), to(2380, 'refused')], errors: [NO_CA] }),
@@ -170,10 +180,10 @@ describe('a join that will work stays green', () => {
       {},
     ],
     [
-      'a balancer that warms up',
-      ({ to }) => ({
+      'a pair of load balancers that fails over',
+      ({ to, seconds }) => ({
         joinAddress: 'lb',
-        paths: [to(9345), to(9345, 'silent', { host: 'lb' })],
+        paths: [to(9345), to(9345, seconds < 45 ? 'silent' : 'answers', { host: 'lb' })],
         errors: [NO_CA],
       }),
       {},

@@ -19,8 +19,8 @@ const SUPERVISOR = 9345
 /** Seconds for which a link may be down. That of an edge may be for a minute. */
 export const OUTAGE_SECONDS: Readonly<Record<NetworkKind, number>> = { lan: 25, wan: 60, edge: 120 }
 
-/** A new network load balancer needs up to five minutes until its targets get connections. */
-const BALANCER_SECONDS = 300
+/** Nodes join through no other load balancer than an nginx pair, whose address moves within seconds. */
+const BALANCER_SECONDS = 60
 
 const SYMPTOMS: Readonly<Record<ServerPath['outcome'], string>> = {
   answers: 'answers',
@@ -49,10 +49,10 @@ export function findBlockedPath(inspection: Inspection, route: JoinRoute): JoinO
   const entry = toPort(SUPERVISOR).find(({ host }) => host === joinAddress)
   if (!entry || works(entry) || route.wasMember || serverAt(joinAddress, route)) return undefined
   return {
-    cause: `the load balancer at ${joinAddress} does not pass on port ${SUPERVISOR}, although the servers answer`,
+    cause: `this node reaches the servers, but not port ${SUPERVISOR} of their load balancer at ${joinAddress}`,
     evidence: [describePath(entry)],
-    change: `check the health of the load balancer’s targets, and that this node may connect to ${joinAddress}`,
-    patience: BALANCER_SECONDS,
+    change: `if other nodes reach it, check this node’s firewall, routes and neighbour entry (ip neigh show ${joinAddress}). Otherwise check nginx, keepalived and the firewall on the load balancer’s machines`,
+    patience: Math.max(BALANCER_SECONDS, OUTAGE_SECONDS[route.network]),
     isOfMachine: true,
   }
 }
