@@ -124,5 +124,6 @@ jobs:
       - name: Fail when the cluster did
         run: |
           [ "$RESULT" != success ] || exit 0
-          echo "::error::${FAILURE:-The job with the cluster ended as: $RESULT}"
+          message=${FAILURE:-The job with the cluster ended as: $RESULT}
+          echo "::error::${message//%/%25}"
           exit 1

@@ -136,6 +136,12 @@ test('a pull request can’t protect its cluster', async () => {
   expect([actions, lastStatus()]).toEqual([[], expect.stringContaining('protect: would keep the cluster')])
 })
 
+test('a failure that looks like an escaped line break is annotated as it is', async () => {
+  const outputs = { diagnose: { cause: 'GET /a%0Ab failed' } }
+  const { log } = await checkInlined('local', { run: 'exit 1', outputs })
+  expect(log).toContain('::error::run: GET /a%0Ab failed')
+})
+
 test('the status of a failed command has the cause, for which the logs of logs-of are read', async () => {
   const outputs = { diagnose: { cause: 'Service shop leads to port 81' } }
   const { calls } = await checkInlined('local', { run: 'exit 1', config: 'logs-of: shop', outputs })
