@@ -136,10 +136,10 @@ test('a pull request can’t protect its cluster', async () => {
   expect([actions, lastStatus()]).toEqual([[], expect.stringContaining('protect: would keep the cluster')])
 })
 
-test('a failure that looks like an escaped line break is annotated as it is', async () => {
+test('the annotation escapes a percent sign, which would read as a line break', async () => {
   const outputs = { diagnose: { cause: 'GET /a%0Ab failed' } }
   const { log } = await checkInlined('local', { run: 'exit 1', outputs })
-  expect(log).toContain('::error::run: GET /a%0Ab failed')
+  expect(log).toContain('::error::run: GET /a%250Ab failed')
 })
 
 test('the status of a failed command has the cause, for which the logs of logs-of are read', async () => {
