@@ -36,20 +36,12 @@ const machine = (answers: Record<string, string>, journalctl = WRONG_TOKEN) => {
   return made
 }
 
-const nodeObject = (voter: string) =>
-  JSON.stringify({
-    status: {
-      conditions: [
-        { type: 'Ready', status: 'False' },
-        { type: 'EtcdIsVoter', status: voter },
-      ],
-    },
-  })
-
 const living = {
   '2381/health': '{"health":"true","reason":""}',
   '6443/readyz': 'ok',
-  '6443/api/v1/nodes/s1': nodeObject('True'),
+  // RKE2 has not written the condition EtcdIsVoter yet.
+  '6443/api/v1/nodes/s1': JSON.stringify({ status: { conditions: [{ type: 'Ready', status: 'False' }] } }),
+  '2379/v3/maintenance/status': '{"leader":"1"}',
   '2379/v3/cluster/member/list': JSON.stringify({
     members: [
       { ID: '17265005902704969454', name: 's1-993d8281', peerURLs: ['https://172.31.0.11:2380'] },
@@ -93,8 +85,10 @@ test.each([
     { etcd: false, readyz: false },
   ],
   ['an API that is not ready', { '6443/readyz': '500 [-]etcd failed' }, { etcd: true, readyz: false }],
-  ['a learner', { '6443/api/v1/nodes/s1': nodeObject('False') }, { readyz: true, voter: false }],
-])('%s is not a voter, whatever its Node says', (_, broken, seen) => {
+  ['a learner', { '2379/v3/maintenance/status': '{"leader":"1","isLearner":true}' }, { readyz: true }],
+  ['an etcd that does not give its status', { '2379/v3/maintenance/status': '503 {}' }, { readyz: true }],
+  ['a server without a Node', { '6443/api/v1/nodes/s1': '404 {}' }, { readyz: true }],
+])('%s is not a voter', (_, broken, seen) => {
   const { run, writeState } = machine({ ...living, ...broken })
   writeState('state', 'active\n')
   expect(run(awaitServer({ withinSeconds: 0 })).answer).toMatchObject({ voter: false, ...seen })

@@ -1,7 +1,7 @@
 """Waits until this server is a healthy member, for at most WITHIN seconds. Ends early if the unit keeps crashing.
 
-Its API is ready, its Node has EtcdIsVoter=True, its etcd has a leader, and its unit is active. Each alone proves nothing: EtcdIsVoter stays
-True on a dead server, and etcd and the API keep running without the unit.
+Its API is ready, it has a Node, its etcd is a voter and has a leader, and its unit is active. Each alone proves nothing: etcd and the API
+keep running without the unit.
 """
 
 from __future__ import annotations
@@ -34,9 +34,10 @@ def read_name() -> str:
 
 
 def is_voter(name: str, seconds: float) -> bool:
-    with suppress(kube.KubeError):
-        own = pages.get(f'/api/v1/nodes/{name}', seconds)
-        return kube.condition(own, 'EtcdIsVoter').get('status') == 'True'
+    """Asks etcd, because RKE2 writes the Node's condition EtcdIsVoter only every 15 s (k3s, pkg/etcd/etcd.go, manageLearners)."""
+    with suppress(kube.KubeError, etcd.EtcdError):
+        pages.get(f'/api/v1/nodes/{name}', seconds)
+        return not etcd.call('maintenance/status', seconds=seconds).get('isLearner')
     return False
 
 
@@ -63,7 +64,7 @@ def main() -> None:
     first = last = probe(name)
     while not last.is_up() and time.monotonic() < deadline and last.restarts - first.restarts < 2:
         # A probe starts a process, and the API needs many seconds after etcd.
-        time.sleep(0.5 if last.readyz else 1 if last.etcd else 2)
+        time.sleep(0.5 if last.readyz else 1)
         last = probe(name)
     found = None if last.is_up() else containers.list_all()
     crash = '' if last.readyz or found is None else containers.find_obstacle(found)
