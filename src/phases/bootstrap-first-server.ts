@@ -4,11 +4,12 @@ import type { Phase } from '../context/phase.ts'
 import { lostCluster } from '../context/progress.ts'
 import { ciliumValues, encryptsWithWireguard, helmChartConfig } from '../decisions/cilium/cilium-values.ts'
 import { type FirstServerState, firstServerPlan } from '../decisions/machines/join-plan.ts'
-import { chartValues } from '../decisions/node-config/chart-values.ts'
+import { chartValues, isDisabled } from '../decisions/node-config/chart-values.ts'
 import { cloudProviderManifest } from '../decisions/node-config/cloud-provider.ts'
 import { serverConfig } from '../decisions/node-config/rke2-config.ts'
 import { ownStorageClass, storageManifest } from '../decisions/node-config/storage.ts'
 import { failurePolicy } from '../decisions/rke2/failure-policy.ts'
+import type { Rke2Settings } from '../decisions/rke2/rke2-settings.ts'
 import { manifestBatches } from '../decisions/settings/manifests.ts'
 import type { ClusterNode } from '../decisions/state/nodes.ts'
 import { checkSnapshotRights } from '../features/backups/phases/check-snapshot-rights.ts'
@@ -162,10 +163,7 @@ export async function startFirst(
     config,
     ...(await secretParameters(context, 'server')),
     ciliumManifest: helmChartConfig(ciliumValues(cilium), policy),
-    chartValues: chartValues(serverConfig(spec), first.rke2Version, {
-      inSandboxes: currentCloud().isOnThisMachine,
-    }),
-    ordersCharts: currentCloud().isOnThisMachine,
+    ...chartPresets(serverConfig(spec), first.rke2Version),
     storageManifest: storageManifest(
       spec,
       { region: context.aws.region, tags, rke2Version: first.rke2Version },
@@ -174,6 +172,15 @@ export async function startFirst(
   })
   answersOf(await runStartScript(context, script, [first]))
   log.info(`${first.name} is starting, with the Cilium values in place`, DETAIL)
+}
+
+function chartPresets(config: Rke2Settings, version: string) {
+  const inSandboxes = currentCloud().isOnThisMachine
+  const values = chartValues(config, version, { inSandboxes })
+  const orderedCharts = Object.keys(values).filter(
+    (name) => inSandboxes && !isDisabled(config, `${name}-crd`),
+  )
+  return { chartValues: values, orderedCharts }
 }
 
 /** Publishes the address of the API and the kubeconfig. */

@@ -30,6 +30,10 @@ const IN_SANDBOXES = {
     // Each init container takes a second. This one only keeps systemd-sysctl away from Cilium's interfaces,
     // and a sandbox has none.
     sysctlfix: { enabled: false },
+    // Its first pods wait for the compiler. Cilium takes that for overload, and would admit the next ones only every 10 s or more.
+    apiRateLimit: JSON.stringify({
+      'endpoint-create': 'rate-limit:10/s,rate-burst:20,parallel-requests:20,auto-adjust:false',
+    }),
     operator: request('25m'),
     hubble: { relay: { ...VALUES['rke2-cilium'].hubble.relay, ...request('10m') } },
   },
@@ -38,9 +42,17 @@ const IN_SANDBOXES = {
   'rke2-metrics-server': {
     ...VALUES['rke2-metrics-server'],
     livenessProbe: { initialDelaySeconds: 90, timeoutSeconds: 5 },
+    // It is ready after its first scrape if a container is then at least 10 s old, but younger than this (metrics-server, pkg/storage/pod.go).
+    // With the chart's 15 s it mostly needs a second one.
+    args: ['--metric-resolution=30s'],
   },
   'rke2-snapshot-controller': { controller: request('10m') },
 }
+
+export const isDisabled = (servers: Rke2Settings, chart: string): boolean =>
+  String(servers['disable'])
+    .split(/\s*,\s*/)
+    .includes(chart)
 
 /** Values for the charts that RKE2 installs in a new cluster, by their names. The user's HelmChartConfigs take precedence. */
 export function chartValues(
@@ -48,7 +60,6 @@ export function chartValues(
   version: string,
   { inSandboxes = false } = {},
 ): Record<string, object> {
-  const disabled = String(servers['disable']).split(/\s*,\s*/)
   const installed = [
     'cilium',
     'coredns',
@@ -58,7 +69,7 @@ export function chartValues(
   ].map((name) => `rke2-${name}`)
   return Object.fromEntries(
     Object.entries(inSandboxes ? IN_SANDBOXES : VALUES).filter(
-      ([name]) => installed.includes(name) && !disabled.includes(name),
+      ([name]) => installed.includes(name) && !isDisabled(servers, name),
     ),
   )
 }

@@ -128,8 +128,8 @@ interface FirstServer extends Configured {
   storageManifest?: string
   /** Values for RKE2's own charts, by chart name. */
   chartValues?: Readonly<Record<string, object>>
-  /** Whether those charts wait for the charts of their CRDs. */
-  ordersCharts?: boolean
+  /** Those of them that wait for the charts of their CRDs. */
+  orderedCharts?: readonly string[]
 }
 
 /** Starts the first server, which creates the cluster. */
@@ -143,7 +143,7 @@ export const startFirstServer = (options: FirstServer) =>
       ...configuredSettings([options.node], options),
       CILIUM_MANIFEST: options.ciliumManifest,
       CHART_VALUES: JSON.stringify(options.chartValues ?? {}),
-      ORDERS_CHARTS: String(options.ordersCharts ?? false),
+      ORDERED_CHARTS: (options.orderedCharts ?? []).join(' '),
       STORAGE_MANIFEST: options.storageManifest ?? '',
     },
     timeoutSeconds: START_SECONDS,

@@ -14,9 +14,9 @@ HOLDER = 'rke2-action'
 
 
 def has_crd_chart(name: str) -> bool:
-    """RKE2 deletes the manifest of a disabled chart."""
-    manifests = node.DATA / 'server/manifests'
-    return (manifests / f'{name}-crd.yaml').exists() and not (manifests / f'{name}-crd.yaml.skip').exists()
+    """Looks into the release, because since v1.36 RKE2 writes its manifests only once the API lists HelmCharts (pkg/bootstrap/bootstrap.go)."""
+    bundled = (node.DATA / 'bin').resolve().with_name('charts') / f'{name}-crd.yaml'
+    return bundled.exists() and not (node.DATA / f'server/manifests/{name}-crd.yaml.skip').exists()
 
 
 def release(name: str) -> bool:

@@ -1,4 +1,4 @@
-import { mkdirSync, writeFileSync } from 'node:fs'
+import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { expect, test } from '@jest/globals'
 import { defineScript, pythonProgram } from '../../../../src/platform/nodes/define-script.ts'
@@ -110,7 +110,7 @@ else echo 200 {}; fi`,
   })
   mkdirSync(disk('/etc/rancher/rke2'), { recursive: true })
   writeFileSync(disk('/etc/rancher/rke2/config.yaml'), '')
-  const settings = { ORDERS_CHARTS: 'true', CHART_VALUES: '{"rke2-coredns": {"a": 1}}' }
+  const settings = { ORDERED_CHARTS: 'rke2-coredns', CHART_VALUES: '{"rke2-coredns": {"a": 1}}' }
   expect(run(defineScript({ name: 'preset-charts', body: pythonProgram(presetCharts), settings })).code).toBe(
     0,
   )
@@ -240,7 +240,7 @@ printf '200 {"status":{"conditions":[{"type":"Ready","status":"%s"}]}}' $status`
 const UNMANAGED = 'helmcharts.helm.cattle.io/unmanaged'
 const heldBy = (holder: string) => ({ metadata: { annotations: { [UNMANAGED]: holder } }, spec: {} })
 
-test('a chart is held back until the Job of its CRDs has succeeded', () => {
+test('a chart is held back until the Job of its CRDs has succeeded, even before RKE2 has written its manifests', () => {
   const { run, disk, calls } = createServingMachine([6443], {
     serve: `case $1$2 in
   *null*) echo released >>"$FAKE/calls"; echo 200 {} ;;
@@ -251,12 +251,14 @@ esac`,
   })
   for (const file of [
     '/etc/rancher/rke2/config.yaml',
-    '/var/lib/rancher/rke2/server/manifests/rke2-traefik-crd.yaml',
+    '/var/lib/rancher/rke2/data/v1.36/bin/kubelet',
+    '/var/lib/rancher/rke2/data/v1.36/charts/rke2-traefik-crd.yaml',
   ]) {
     mkdirSync(dirname(disk(file)), { recursive: true })
     writeFileSync(disk(file), '')
   }
-  const settings = { ORDERS_CHARTS: 'true', CHART_VALUES: '{"rke2-traefik": {}}' }
+  symlinkSync('data/v1.36/bin', disk('/var/lib/rancher/rke2/bin'))
+  const settings = { ORDERED_CHARTS: 'rke2-traefik', CHART_VALUES: '{"rke2-traefik": {}}' }
   run(defineScript({ name: 'preset-charts', body: pythonProgram(presetCharts), settings }))
   expect(String(calls())).toMatch(/^held\Wcrds\Wreleased/)
 })

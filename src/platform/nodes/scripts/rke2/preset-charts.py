@@ -4,7 +4,7 @@ A HelmChartConfig would take the only name that the user's own can have. So this
 between its CRD and RKE2's manifests. RKE2 ignores it until it adds the chart (k3s-io/helm-controller, shouldManage), and keeps the values
 (rancher/wrangler, pkg/apply). A HelmChart that exists is left alone: a change would replace its job half-way, which can hang.
 
-With ORDERS_CHARTS, a chart that needs the CRDs of another also waits for them.
+Those in ORDERED_CHARTS also wait for the chart of their CRDs, if they have one.
 """
 
 from __future__ import annotations
@@ -27,7 +27,7 @@ held: set[str] = set()
 
 def create_chart(name: str, values: object) -> bool:
     """Whether the HelmChart exists now."""
-    if node.setting('ORDERS_CHARTS') == 'true' and charts.has_crd_chart(name):
+    if name in node.setting('ORDERED_CHARTS').split() and charts.has_crd_chart(name):
         held.add(name)
     chart = {
         'apiVersion': 'helm.cattle.io/v1',
@@ -40,7 +40,7 @@ def create_chart(name: str, values: object) -> bool:
 
 def lacks_crds(name: str) -> bool:
     job = pages.get(f'{JOBS}/helm-install-{name}-crd', 5, missing_ok=True)
-    return charts.has_crd_chart(name) and not job.get('status', {}).get('succeeded')
+    return not job.get('status', {}).get('succeeded')
 
 
 def may_go_on() -> bool:
