@@ -87,6 +87,7 @@ const TIDY_UP = [
   'prove-check.sh',
   'publish-identity.sh',
   'request-keep.sh',
+  'reset-etcd.sh', // The directory of the reset's own kubelet.
 ]
 const DELETES =
   /\brm (-\S+ )*(-\w*[rR]|--recursive)|\s-delete\b|rmtree|uninstall\.sh|--purge|rpm -e|(apt-get|dnf|yum) .*(remove|purge)|userdel|snapshot (prune|delete)|mkfs|wipefs/

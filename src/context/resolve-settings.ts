@@ -65,15 +65,23 @@ export interface SettingChanges extends Omit<Desired, 'spec' | 'faults'>, Lifeti
   readonly areLost: boolean
 }
 
+interface RunKind {
+  /** Whether the run restarts RKE2 on the nodes. */
+  readonly restarts?: boolean | undefined
+  /** Whether it creates a cluster that is missing. */
+  readonly creates?: boolean
+  /** Whether it expects no answer from the API, and asks for the servers' versions again once it has one. */
+  readonly mayLackQuorum?: boolean | undefined
+}
+
 /**
  * Returns the context with the settings that the cluster should have after this run. Changes nothing.
- * @param run whether it restarts RKE2 on the nodes, and whether it creates a cluster that is missing
  * @throws UserError when the settings of the run don't fit those of the cluster
  */
 export async function resolveSettings(
   context: Context,
   requested: Requested,
-  { restarts = false, creates = true }: { restarts?: boolean | undefined; creates?: boolean } = {},
+  { restarts = false, creates = true, mayLackQuorum }: RunKind = {},
 ): Promise<Context> {
   const { aws } = context
   const { chosen, names: inputs, unused = [] } = requested
@@ -84,7 +92,7 @@ export async function resolveSettings(
     lost !== undefined && !lost.readBack && !('servers' in chosen && inputs.includes('server-instance-type'))
   const isNew = creates && !exists && progress === 'new' && !sourceFor(own.settings).isInvited
   const [running, applied, { stored: found, boundary }] = await Promise.all([
-    withRunningVersions(context, nodes),
+    withRunningVersions(context, nodes, { mayLackQuorum }),
     progress === 'started' ? askServers(context, nodes, findApplied()) : [],
     withSetupDefaults(context, { stored: own, chosen, isNew }),
   ])

@@ -10,7 +10,14 @@ import body from './scripts/server-versions.sh'
 const answer = z.record(z.string(), reportedVersion)
 
 /** The version of RKE2 by the name of each server. */
-const serverVersions = defineScript({ name: 'server-versions', body, answer, timeoutSeconds: 30 })
+const serverVersions = (withinSeconds: number) =>
+  defineScript({
+    name: 'server-versions',
+    body,
+    settings: { WITHIN: String(withinSeconds) },
+    answer,
+    timeoutSeconds: 30,
+  })
 
 /**
  * Returns a context whose servers have the version that runs on them. Their tags have the version that they were launched with, and RKE2 may have
@@ -21,8 +28,15 @@ const serverVersions = defineScript({ name: 'server-versions', body, answer, tim
 export async function withRunningVersions<Reach extends Pick<Context, 'nodes' | 'runner'>>(
   context: Reach,
   found?: ClusterNodes,
+  { mayLackQuorum }: { mayLackQuorum?: boolean | undefined } = {},
 ): Promise<Reach> {
-  const [versions] = await askServers(context, found ?? (await context.nodes()), serverVersions)
+  // Ten seconds outlast an election of etcd.
+  const withinSeconds = mayLackQuorum ? 1 : 10
+  const [versions] = await askServers(
+    context,
+    found ?? (await context.nodes()),
+    serverVersions(withinSeconds),
+  )
   if (!versions) return context
   const [oldest] = Object.values(versions).filter(Boolean).toSorted(compareVersions)
   const withVersion = (node: ClusterNode) => ({

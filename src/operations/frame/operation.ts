@@ -40,6 +40,8 @@ export interface Planner<Options, Planned extends Plan> extends Tolerance {
   readonly restarts?: boolean
   /** Whether it works on a cluster whose stored settings were deleted. */
   readonly mayLackSettings?: boolean
+  /** Whether it works on a cluster without a quorum, whose API is not worth waiting for. */
+  readonly mayLackQuorum?: boolean
   /** Whether it removes a group of agents that `node-groups` leaves out, after a confirmation. */
   readonly confirmsRemovals?: boolean
   /** Adds settings that come from elsewhere than the user. */
@@ -109,7 +111,8 @@ export async function planOperation<Options, Planned extends Plan>(
   if (!planner.mayBeMissing) await assertClusterExists(opened)
   const requested = (await planner.prepare?.(opened, given)) ?? given
   const creates = Boolean(planner.finishes?.includes('creation'))
-  const context = await resolveSettings(opened, requested, { restarts: planner.restarts, creates })
+  const { restarts, mayLackQuorum } = planner
+  const context = await resolveSettings(opened, requested, { restarts, creates, mayLackQuorum })
   if (context.changes?.areLost && !planner.mayLackSettings) throw lostSettings(context.spec.clusterName)
   await checkUnfinished(planner, context, requested)
   await assertNothingOmitted(context, planner.confirmsRemovals)

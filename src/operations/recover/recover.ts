@@ -36,6 +36,7 @@ export async function runRecover(inputs: RecoverInputs, io: ActionIo): Promise<v
     tolerates: ['creation', 'drill', 'settings'],
     reportsSteps: true,
     mayLackSettings: true,
+    mayLackQuorum: true,
     repairsRoles: Boolean(confirm),
     async plan(context) {
       const plan = await runPhase('recover', context, planRecovery)

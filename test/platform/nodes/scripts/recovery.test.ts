@@ -1,4 +1,4 @@
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { gunzipSync } from 'node:zlib'
 import { expect, test } from '@jest/globals'
@@ -103,6 +103,19 @@ test('RKE2 resets and restores with the umask of a unit, so that containers of o
   expect([survivorOfLoss.calls(), empty.calls()]).toEqual(['0022\n', '0022\n'])
 })
 
+test('a restore stops what its reset has left, so that the next start has nothing to clean up', () => {
+  const node = { instanceId: 'i-0aaaaaaaaaaaaaaaa', name: 'a-server-1', privateIp: '10.0.0.1' }
+  const empty = createMachine({
+    rke2: `echo reset >>"$FAKE/calls"; echo 'membership has been reset'`,
+    'rke2-killall.sh': 'echo stopped >>"$FAKE/calls"',
+    systemctl: 'echo inactive',
+    python3: 'echo token',
+  })
+  mkdirSync(empty.disk('/var/lib/rke2-action/restore'), { recursive: true })
+  empty.run(restoreSnapshot({ node, config: '', tokenParameter: '/token', sha256: 'c0ffee' }))
+  expect(empty.calls()).toBe('reset\nstopped\n')
+})
+
 /** A reset that runs this and then retries for ever, as RKE2 does. */
 function hangingReset(rke2: string, withinSeconds = 200) {
   const server = createServer({ rke2: `${rke2}\necho $$ >"$FAKE/pid"; exec -a 'rke2 server' sleep 250` })
@@ -173,4 +186,29 @@ test('a restore whose RKE2 was stopped, and has exited with 0, has failed', () =
     code: 1,
     stdout: expect.stringContaining('the snapshot was not restored'),
   })
+})
+
+test('a reset deletes the stopped sandboxes of the control plane once, as soon as containerd answers', () => {
+  const server = createServer({
+    rke2: `until [ -e "$FAKE/deleted" ]; do sleep 0.1; done; echo 'membership has been reset'`,
+    crictl: `case "$*" in
+  'pods --quiet --state notready --label tier=control-plane') mkdir "$FAKE/asked-once" && exit 1; echo old-etcd ;;
+  'rmp --force old-etcd') echo deleted >>"$FAKE/deleted" ;;
+esac`,
+  })
+  server.run(copyData(survivor))
+  expect(server.run(resetMembers(survivor, [], 20)).answer).toEqual({})
+  expect(readFileSync(`${server.home}/deleted`, 'utf8')).toBe('deleted\n')
+})
+
+test('the kubelet of a reset gets a directory of its own, which is deleted without the volumes of the pods', () => {
+  const volume = '/var/lib/kubelet/pods/1/volumes/data'
+  const server = createServer({
+    rke2: `directory=$(grep -oP 'root-dir=\\K\\S+' <<<"$*") && mkdir -p "$directory/pods" && echo 'membership has been reset'`,
+  })
+  mkdirSync(server.disk(volume), { recursive: true })
+  server.run(copyData(survivor))
+  expect(server.run(resetMembers(survivor, [], 60)).answer).toEqual({})
+  expect(readdirSync(server.disk('/var/lib/kubelet'))).toEqual(['pods'])
+  expect(server.has(volume)).toBe(true)
 })

@@ -30,5 +30,7 @@ if [ ! -e "$home/done" ]; then
     stop_rke2
     fail "the snapshot was not restored: $reset_fault"
   fi
+  # With the manifest of the reset's etcd left, RKE2 would begin its start with 20 s of cleanup (rancher/rke2, pkg/executor/staticpod/cleanup.go).
+  stop_rke2
 fi
 answer '{}'
