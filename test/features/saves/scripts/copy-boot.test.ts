@@ -95,6 +95,25 @@ test('a copy has a list of RKE2’s images in place of their archives, and the o
   expect(machine.read(`${IMAGES}/rke2-images-imported.txt`)).toBe('docker.io/rancher/etcd:v1\n')
 })
 
+test('workloads are stopped and removed while Cilium and the control plane still run', () => {
+  const crictl = `case "$*" in
+  'pods -q') printf '%s\\n' cilium etcd shop ;;
+  'pods -q --label k8s-app=cilium') echo cilium ;;
+  'pods -q --label tier=control-plane') echo etcd ;;
+  'ps -q --pod '*) echo "in-$4" ;;
+  'ps -q') echo in-cilium ;;
+  --timeout*) echo "crictl $2 \${*: -1}" >>"$FAKE/calls" ;;
+esac`
+  const machine = fromSavedDisk({ ...containerd(''), crictl })
+  pause(machine)
+  expect(machine.calls().match(/(?<=^crictl ).*/gm)).toEqual([
+    'stop in-shop',
+    'rmp shop',
+    'stop in-cilium',
+    'rmp -f',
+  ])
+})
+
 test('if containerd does not list its images, the save goes on and a copy keeps the archives', () => {
   const machine = fromSavedDisk(containerd('echo docker.io/rancher/etcd:v1; exit 1'))
   machine.write(`${OWN}/pinned-images`, 'docker.io/rancher/etcd:of-an-earlier-save\n')

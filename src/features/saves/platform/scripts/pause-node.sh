@@ -35,9 +35,23 @@ systemctl disable "$unit" rke2-action-expiry.service
 if [ -e /etc/systemd/system/rke2-action-backup.service ]; then systemctl disable --now rke2-action-backup; fi
 systemctl stop "$unit"
 
+# Removing a pod kills it, so databases get Kubernetes' usual 30 s first. Reads the IDs of containers.
+stop_containers() { xargs -r -n 1 -P 0 crictl --timeout=60s stop --timeout 30; }
+
+# Without Cilium's agent, each removal of a pod's network would wait half a minute for it.
+remove_workloads() {
+  local pod workloads
+  workloads=$(crictl pods -q | grep -vxFf <(crictl pods -q --label k8s-app=cilium && crictl pods -q --label tier=control-plane)) || return
+  for pod in $workloads; do crictl ps -q --pod "$pod"; done | stop_containers
+  xargs crictl --timeout=60s rmp -f <<<"$workloads"
+}
+
 start_containerd
-# Removing a pod kills it, so databases get Kubernetes' usual 30 s first. What fails here only makes the next start slower.
-crictl ps -q | xargs -r -n 1 -P 0 crictl --timeout=60s stop --timeout 30 || true
+# What fails here only makes the next start slower.
+remove_workloads || true
+# It would wait for open watches, and etcd for it.
+terminate "$(rke2_pids kube-apiserver)" 3
+crictl ps -q | stop_containers || true
 remove_pods || true
 # For adapt-copy.sh. RKE2 pins what it imports. Its runtime image is left out, as in import-images.sh. Without this list, copies only start slower.
 ctr --address /run/k3s/containerd/containerd.sock --namespace k8s.io images ls -q 'labels."io.cri-containerd.pinned"==pinned' |
