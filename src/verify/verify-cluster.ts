@@ -36,7 +36,10 @@ import type { TrafficOptions } from './traffic-inputs.ts'
 
 export interface VerifyOptions
   extends Selection,
-    Pick<CheckContext, 'conformance' | 'connectivityTest' | 'cisImage' | 'expectsEncryption'> {
+    Pick<
+      CheckContext,
+      'conformance' | 'connectivityTest' | 'cisImage' | 'expectsEncryption' | 'testNamespace'
+    > {
   readonly knownFailures: readonly KnownFailure[]
   /** Names of drills; empty is none. */
   readonly drills: readonly string[]
@@ -121,10 +124,11 @@ export async function verifyWith(
   await healKilledDrill(context)
   const nodes = await context.nodes()
   const { selected, left, startsPods } = selectChecks(options, checks, startedAt)
+  const { expectsEncryption, testNamespace } = options
   context.log.info(`running checks: ${selected.map(({ name }) => name).join(', ') || 'none'}`, DETAIL)
   const results = followCauses(
     await runUndisturbed(
-      { ...context, startsPods, expectsEncryption: options.expectsEncryption },
+      { ...context, startsPods, expectsEncryption, testNamespace },
       selected,
       options.settleTime,
     ),
@@ -309,7 +313,7 @@ async function runUndisturbed(
   if (!failed.length || !(await waitedForDrill(context))) return results
   context.log.info(`running ${failed.join(', ')} again because another run’s drill was in progress`)
   const retried = checks.filter(({ name }) => failed.includes(name))
-  const again = await runChecks(context, retried, settleSeconds)
+  const again = await runChecks({ ...context, testNamespace: undefined }, retried, settleSeconds)
   return results.map((result) => again.find(({ check }) => check.name === result.check.name) ?? result)
 }
 

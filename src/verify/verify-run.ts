@@ -13,6 +13,8 @@ export type Verification = VerifyInputs & {
   readonly 'wait-for'?: 'verified' | 'nodes'
   /** Whether this run has restored a backup, which the cluster is then compared with. */
   readonly restored?: boolean
+  /** Where the start has created the test pods, if it has. */
+  readonly testNamespace?: string
   /** Set if the start has left it to the verification to watch the load balancer's health checks, and then to connect the job. */
   readonly connect?: (context: Context) => Promise<unknown>
 }
@@ -46,7 +48,7 @@ export async function verifyRun(
   const verified = { ...context, log: io.log }
   const report = await verifyCluster(
     verified,
-    options,
+    { ...options, testNamespace: inputs.testNamespace },
     context.spec,
     inputs.connect && endStart(verified, inputs.connect),
   )

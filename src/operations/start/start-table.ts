@@ -47,6 +47,8 @@ export interface Start {
   readonly isNew?: boolean
   /** Waits for kube-system. Undefined with `wait-for: nodes`. */
   readonly awaitSystem?: ((context: Context) => Promise<unknown>) | undefined
+  /** Creates the pods of the verification that follows in the same process. */
+  readonly startTestPods?: (context: Context) => Promise<void>
   /** Whether the verification does the rows `health-checks` and `connect`, so that checks don't wait for the load balancer. */
   readonly endsInVerification?: boolean
   /** Connects the job's next steps to the API. */
@@ -276,6 +278,14 @@ export const START_TABLE: readonly (StartRow | StartGroup)[] = [
     phase: ({ awaitSystem }) => awaitSystem,
   },
   {
+    name: 'test-pods',
+    description: 'creates the pods of the checks, in `up` with `cloud: local`',
+    after: ['service-pool'],
+    when: ['plain'],
+    action: 'verify-ha',
+    phase: ({ isNew, startTestPods }) => (isNew ? startTestPods : undefined),
+  },
+  {
     name: 'connect',
     description:
       'sets `KUBECONFIG` for the job’s next steps. On AWS, install-cilium does that only with `api-access`',
@@ -288,7 +298,7 @@ export const START_TABLE: readonly (StartRow | StartGroup)[] = [
     name: 'verify',
     description:
       'runs the checks and drills, and writes the report. In `up`, checks run at the same time as health-checks and connect, unless they need the load balancer',
-    after: ['connect'],
+    after: ['connect', 'test-pods'],
     action: 'verify-ha',
     phase: () => undefined,
   },

@@ -1,5 +1,6 @@
 import { hashSettings } from '../../context/chain.ts'
 import type { Context } from '../../context/context.ts'
+import { runSteps } from '../../context/phase.ts'
 import { finishRestore } from '../../context/resolve-settings.ts'
 import { names } from '../../decisions/state/names.ts'
 import { holdOnFailure } from '../../phases/lifetime/hold.ts'
@@ -8,6 +9,7 @@ import { sourceFor } from '../../platform/machines/find-machines.ts'
 import { nodesAre } from '../../runtime/events.ts'
 import type { Parsed } from '../../runtime/inputs.ts'
 import { pluralize } from '../../runtime/pluralize.ts'
+import { earlyTestPods } from '../../verify/checks/test-pods/early-test-pods.ts'
 import { outlivesCredentials, verifyOptions } from '../../verify/verify-inputs.ts'
 import type { Verification } from '../../verify/verify-run.ts'
 import { openApiAccess } from '../frame/api-access.ts'
@@ -32,17 +34,24 @@ export const up: Operation<Parsed<Verification>, UpPlan, CostOutput | 'kubeconfi
     const connect = (context: Context) => openApiAccess(context, io)
     const { awaitSystem, ending } = lastStep(io, { verifies: true })
     const verifiesNow = inputs['wait-for'] !== 'nodes'
+    const testPods = earlyTestPods(verifyOptions(inputs, io))
     const start = {
       ...plan,
       connect,
       endsInVerification: verifiesNow,
-      awaitSystem: verifiesNow ? awaitSystem : undefined,
+      ...(verifiesNow && { awaitSystem, startTestPods: testPods.start }),
     }
+    const startCluster = (context: Context) =>
+      runSteps([() => runStart(context, start), { if: 'failure', run: testPods.delete }])
     return {
-      phases: [noteSettings, announceNodes, (context) => runStart(context, start), finishRestore],
+      phases: [noteSettings, announceNodes, startCluster, finishRestore],
       ...ending,
       duringPhases: (context) => estimateAndReportCost(context, io),
-      verify: { ...inputs, restored: plan.restore !== undefined, ...(verifiesNow && { connect }) },
+      verify: {
+        ...inputs,
+        restored: plan.restore !== undefined,
+        ...(verifiesNow && { connect, testNamespace: testPods.name }),
+      },
       onFailure: holdOnFailure,
       explainsFailure: true,
       mayDelete: plan.mayDelete,

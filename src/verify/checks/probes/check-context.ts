@@ -17,6 +17,8 @@ export interface CheckContext extends Waiter {
   readonly isForeign?: boolean
   /** Whether `connectivity` may start test pods. */
   readonly startsPods?: boolean
+  /** The namespace in which test pods may have started already. */
+  readonly testNamespace?: string | undefined
   /** What the local cloud simulates. It is only known after `nodes` has returned. */
   standIns?(): readonly StandIn[]
   /** Labels and taints that nodes should have. */

@@ -10,6 +10,7 @@ from concurrent.futures import ThreadPoolExecutor
 from lib import kube, node, pages
 
 SYSTEM = 'namespaces/kube-system'
+NEW_RELAY_SECONDS = 3
 PATHS = {
     'nodes': '/api/v1/nodes',
     'leases': '/apis/coordination.k8s.io/v1/leases',
@@ -48,6 +49,18 @@ def ask_relay(address: str) -> dict[str, str]:
             flow = crictl(f'{client} observe --server {address}:4245 {flags} --last 1 -o json')
             return {'status': status.stdout, 'flow': flow.stdout, 'error': flow.stderr}
     return {'error': status.stderr}
+
+
+def await_relay(pod: kube.Object) -> dict[str, str]:
+    """A new relay connects to the nodes within seconds. Another round of the checks would take longer, as it waits for the leases again."""
+    deadline = time.monotonic() + (0 if kube.is_ready(pod) else NEW_RELAY_SECONDS)
+    while True:
+        # Nodes may not resolve the names of Services.
+        answers = ask_relay(pod['status']['podIP'])
+        is_complete = answers.get('flow') and '"unavailable_nodes"' not in answers['status']
+        if is_complete or time.monotonic() > deadline:
+            return answers
+        time.sleep(0.5)
 
 
 def system_leases(listed: kube.Object) -> dict[str, kube.Object]:
@@ -91,9 +104,8 @@ def read_cluster() -> tuple[kube.Object, int, kube.Object, int, dict[str, str]]:
     first = again = system_leases(fetched['leases'])
     if node.setting('AT_ONCE'):
         return fetched, first_at, again, second_at, {}
-    # Nodes may not resolve the names of Services.
-    addresses = [pod['status'].get('podIP') for pod in fetched['relays'].get('items', [])]
-    asked = ThreadPoolExecutor(1).map(ask_relay, list(filter(None, addresses))[:1])
+    relays = [pod for pod in fetched['relays'].get('items', []) if pod['status'].get('podIP')]
+    asked = ThreadPoolExecutor(1).map(await_relay, relays[:1])
     started, names = time.monotonic(), node.setting('LEASES').split()
     while any(
         may_yet_renew(first.get(one, {}), again.get(one, {}), time.monotonic() - started) for one in names

@@ -47,8 +47,12 @@ export const isHarmless = (state: string): boolean => state === 'full' || state 
 export const LIFETIME_SECONDS = 600
 
 /** Runs on a server, and again in each round. @param names of all nodes */
-export function startPodsScript(namespace: string, names: readonly string[], options: TestPodOptions) {
-  const withinSeconds = 45 + Math.floor(names.length / 10)
+export function startPodsScript(
+  namespace: string,
+  names: readonly string[],
+  options: TestPodOptions,
+  withinSeconds = 45 + Math.floor(names.length / 10),
+) {
   return defineScript({
     name: 'check-pods-start',
     body: pythonProgram(startBody),

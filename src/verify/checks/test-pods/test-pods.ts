@@ -20,6 +20,8 @@ export interface TestPods extends Omit<StartedPods, 'addresses' | 'end'> {
 /** The namespace whose pods all checks and retries of one verification share. */
 export interface TestNamespace {
   readonly name: string
+  /** Creates the pods, and waits for none. `start` reports what has failed. */
+  create(nodes: ClusterNodes): Promise<void>
   /** Starts the pods that are missing. @param ask runs a script on a server whose API works */
   start(nodes: ClusterNodes, ask: (script: Script<StartedPods>) => Promise<StartedPods>): Promise<TestPods>
   /** Also after a cancellation. It only warns if that fails, and does nothing unless pods were started. */
@@ -29,24 +31,38 @@ export interface TestNamespace {
 // A cancelled job is killed after a few seconds, but the server finishes the script anyway.
 const CANCELLED_SECONDS = 20
 
+export const newNamespaceName = (): string => `rke2-action-test-${randomBytes(4).toString('hex')}`
+
 /** Creates nothing yet. */
-export function testNamespace(context: CheckContext, { testsPolicy } = { testsPolicy: true }): TestNamespace {
-  const name = `rke2-action-test-${randomBytes(4).toString('hex')}`
+export function testNamespace(
+  context: CheckContext,
+  {
+    name = newNamespaceName(),
+    testsPolicy = true,
+  }: { name?: string | undefined; testsPolicy?: boolean } = {},
+): TestNamespace {
   let servers: readonly ClusterNode[] = []
   let hasStarted = false
+  function options() {
+    const onOneNode = context.startsPods === false
+    // The simulated Cilium has no rules for ports.
+    const deniesPort = testsPolicy && !onOneNode && !context.standIns?.().includes('Cilium')
+    return { testsPolicy, deniesPort, onOneNode }
+  }
   return {
     name,
+    async create(nodes) {
+      servers = nodes.servers
+      hasStarted = true
+      const names = allNodes(nodes).map((node) => node.name)
+      await queryNodes(context, startPodsScript(name, names, options(), 0), servers.slice(0, 1))
+    },
     async start(nodes, ask) {
       servers = nodes.servers
       const usable = allNodes(nodes).filter(({ state }) => state === 'running')
       const stopped = allNodes(nodes).flatMap((node) => (node.state === 'running' ? [] : node.name))
       const names = namesInRanges(rangesOfNames(usable.map((node) => node.name)))
-      const onOneNode = context.startsPods === false
-      // The simulated Cilium has no rules for ports.
-      const deniesPort = testsPolicy && !onOneNode && !context.standIns?.().includes('Cilium')
-      const { addresses, missing, ...started } = await ask(
-        startPodsScript(name, names, { testsPolicy, deniesPort, onOneNode }),
-      )
+      const { addresses, missing, ...started } = await ask(startPodsScript(name, names, options()))
       hasStarted = true
       const addressOf = new Map(names.map((node, at) => [node, addresses[at]]))
       const off = { state: 'away', why: 'the machine does not run', nodes: stopped } as const

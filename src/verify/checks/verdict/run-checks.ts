@@ -29,7 +29,10 @@ export async function runChecks(
   settleSeconds: number,
 ): Promise<CheckResult[]> {
   const results = new Map<string, CheckResult>()
-  const namespace = testNamespace(context, { testsPolicy: checks.some(({ name }) => name === 'policies') })
+  const namespace = testNamespace(context, {
+    name: context.testNamespace,
+    testsPolicy: checks.some(({ name }) => name === 'policies'),
+  })
   const runAll = async (some: readonly Check[], facts = gatherFacts(context, { namespace })) => {
     await Promise.all(
       some.map(async (check) => {

@@ -249,6 +249,17 @@ test('Hubble’s relay is queried with Cilium’s own client', async () => {
   })
 })
 
+test('a relay that has just started is asked again until it has flows', async () => {
+  const starting = { items: [{ ...RELAY.items[0], status: { phase: 'Running', podIP: '10.42.3.7' } }] }
+  const crictl = `case "$*" in
+    ps*) echo 5f3a;;
+    *observe*) mkdir "$FAKE/observed" || echo '${FLOW}';;
+    *) echo '{"num_flows":"7","num_connected_nodes":1}';;
+  esac`
+  const { answer } = await run(api({ ...HUBBLE, 'hubble-relay': starting }), clusterScript([]), crictl)
+  expect(answer.cilium.hubble).toMatchObject({ answers: true, flows: 7 })
+})
+
 test('a relay with TLS is queried too', async () => {
   const secure = `case "$*" in ps*) echo 5f3a;; *'--tls --tls-allow-insecure -o json') echo '${STATUS}';; *) exit 1;; esac`
   expect((await withHubble(secure)).answer.cilium.hubble).toMatchObject({ answers: true, flows: 0 })

@@ -1,6 +1,7 @@
 import { join } from 'node:path'
 import * as z from 'zod'
 import { assertLinux, DISK_BASE, readHostSettings, startFlags } from '../../../../../local-cloud/client.ts'
+import { runPhase } from '../../../../context/phase.ts'
 import { readRequest } from '../../../../context/read-spec.ts'
 import type { SelectedCluster } from '../../../../entry/actions/job-cluster.ts'
 import { useAccount } from '../../../../platform/aws/account.ts'
@@ -101,25 +102,27 @@ export async function startJobCloud<Inputs extends Parsed>(
   const planned = await (await import('../plan-local-cloud.ts')).planLocalCloud(spec, io.signal)
   io.log.scoped('local-cloud').info(`preparing RKE2 ${rke2} on this runner`)
   const before = { startedAt: io.clock.now(), host: readHostSettings() }
-  const { ready, process: started } = await startDetachedCloud(
-    {
-      program: programOfCloud(),
-      flags: startFlags({
-        rke2,
-        ...sources,
-        ...planned,
-        region,
-        speed: SPEED,
-        state: DISK_BASE,
-        internet: true,
-        'temporary-cache': !io.env['XDG_CACHE_HOME'],
-      }),
-      // The runner deletes this directory after the job.
-      env: { XDG_CACHE_HOME: join(io.tempDirectory, 'cache'), ...io.env },
-      withinSeconds: START_SECONDS,
-      onSpawn: (launcher) => states.startedCloud.save(io, { launcher, ...before }),
-    },
-    { ...io, log: io.log.scoped('local-cloud') },
+  const { ready, process: started } = await runPhase('local-cloud', io, (own) =>
+    startDetachedCloud(
+      {
+        program: programOfCloud(),
+        flags: startFlags({
+          rke2,
+          ...sources,
+          ...planned,
+          region,
+          speed: SPEED,
+          state: DISK_BASE,
+          internet: true,
+          'temporary-cache': !io.env['XDG_CACHE_HOME'],
+        }),
+        // The runner deletes this directory after the job.
+        env: { XDG_CACHE_HOME: join(io.tempDirectory, 'cache'), ...io.env },
+        withinSeconds: START_SECONDS,
+        onSpawn: (launcher) => states.startedCloud.save(io, { launcher, ...before }),
+      },
+      own,
+    ),
   )
   const cloud: JobCloud = { process: started, account: accountOf(ready, { sources, endsWithJob: true }) }
   states.usedCloud.save(io, cloud)

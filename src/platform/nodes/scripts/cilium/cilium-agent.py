@@ -121,7 +121,7 @@ def probe_both() -> tuple[str, dict[str, str]]:
     return endpoint, find_cni_fault() if endpoint == 'ready' else {}
 
 
-state, cni = wait.poll(probe_both, lambda found: found[0] in ('ready', '') and not found[1], 0.5)
+state, cni = wait.poll(probe_both, lambda found: found[0] in ('ready', '') and not found[1], 1)
 evidence: dict[str, object] = {'cni': cni} if cni else {}
 if state not in ('ready', ''):
     evidence = {'error': read_error(), 'tunnels': list_foreign()}
