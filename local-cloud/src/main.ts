@@ -13,9 +13,8 @@ import { planMachines } from './host/launcher/plan-machines.ts'
 import { prepareHost, setUpPackages } from './host/launcher/prepare-host.ts'
 import { asRootHint, shellWords } from './host/launcher/root-hint.ts'
 import { defaultBase } from './host/launcher/state-directory.ts'
-import { prepareRelease } from './host/preinstall/prepare-release.ts'
+import { prepareRelease, type ReleasePreparation } from './host/preinstall/prepare-release.ts'
 import type { ReleaseDisk } from './host/preinstall/release-disk.ts'
-import type { OnDownload } from './host/releases/fetch-release.ts'
 import { releasesFrom } from './host/releases/known-releases.ts'
 import { type Artifacts, defaultRelease, modeOf, openArtifacts } from './host/releases/open-artifacts.ts'
 import { ensureTools } from './host/tools/ensure-tools.ts'
@@ -76,7 +75,7 @@ async function startWith(flags: Flags): Promise<void> {
   const parts = await renewingTicket(root, host, async () => {
     const isKept = !flags['temporary-cache']
     const preparation = flags.preinstall && rke2 === 'real' ? prepareRelease(log, { isKept }) : undefined
-    const artifacts = downloads ? await openRelease(flags, preparation?.onDownload) : local
+    const artifacts = downloads ? await openRelease(flags, preparation) : local
     const release = artifacts && defaultRelease(artifacts, normalizeVersion(flags['rke2-version']))
     const releaseDisk = release && (await preparation?.finish(release))
     return { ...(await fetchParts(flags, artifacts, releaseDisk)), releaseDisk }
@@ -184,8 +183,11 @@ async function releaseFetcher(flags: Flags, artifacts: Artifacts | undefined) {
   if (flags.rke2 === undefined || !first) return undefined
   const { chooseVersion, isLocation } = await import('./host/releases/choose-release.ts')
   if (isLocation(flags.rke2)) return undefined
+  // A channel keeps its release. The exact version is asked for when its archives are needed.
   return (requested: string) =>
-    requested === flags.rke2 ? Promise.resolve(first) : chooseVersion(requested, sourcesOf(flags), log)
+    requested === flags.rke2 && requested !== first.version
+      ? Promise.resolve(first)
+      : chooseVersion(requested, sourcesOf(flags), log)
 }
 
 /**
@@ -205,11 +207,11 @@ async function downloadsRelease({ rke2, artifacts, ...flags }: Flags): Promise<b
 
 async function openRelease(
   { rke2, artifacts, ...flags }: Flags,
-  onDownload?: OnDownload,
+  preparation?: ReleasePreparation,
 ): Promise<Artifacts | undefined> {
   if (rke2 === undefined) return artifacts === undefined ? undefined : openArtifacts(artifacts, log)
   const { chooseRelease } = await import('./host/releases/choose-release.ts')
-  return chooseRelease(rke2, { ...sourcesOf(flags), onDownload }, log)
+  return chooseRelease(rke2, { ...sourcesOf(flags), ...preparation }, log)
 }
 
 /** Loaded on demand, because it needs the list of all operations. @throws UserError */

@@ -97,6 +97,7 @@ export async function runCloud(program: string, settings: string): Promise<void>
     hostResources,
     hasRealCilium,
     hasUplink: given.hasUplink,
+    servers: given.disks?.nodes.servers,
     ...(await shareRelease(given, join(state, 'store'), console.error)),
   }
   const launcher = join(state, PULLS)
@@ -154,12 +155,11 @@ export async function runCloud(program: string, settings: string): Promise<void>
   )
   // Channels keep pointing to the releases of the start.
   const releases: Releases = userMirror ? [...userMirror.versions] : RELEASES
-  const add =
-    userMirror &&
-    ((version: string) => addRelease(userMirror, version, askLauncher.bind(undefined, launcher, '/releases')))
+  const fetchRelease = (version: string) => askLauncher(launcher, '/releases', version)
+  const add = userMirror && ((version: string) => addRelease(userMirror, version, fetchRelease))
   const releaseOptions = { directory: join(store.path, 'artifacts'), arch: hostArchitecture(), bundled }
   const mirror = createMirror(
-    userMirror ? userReleases(userMirror, releaseOptions) : simulatedReleases(releaseOptions),
+    userMirror ? userReleases(userMirror, releaseOptions, fetchRelease) : simulatedReleases(releaseOptions),
   )
   const mirrorNames = [MIRROR_NAME, bucketName(region)]
   await cloud.serve(

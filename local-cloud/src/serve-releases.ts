@@ -4,6 +4,7 @@ import * as z from 'zod'
 import { UserError } from '../../src/runtime/errors.ts'
 import type { Architecture } from './host/releases/architecture.ts'
 import { RELEASES, releaseOf } from './host/releases/known-releases.ts'
+import { checksumList } from './host/releases/release-files.ts'
 import type { MirrorOptions } from './machines/mirror.ts'
 import { createQueue } from './machines/queue.ts'
 import { assembleRelease } from './simulated-rke2/artifacts/assemble-release.ts'
@@ -15,6 +16,8 @@ export const userMirrorSchema = z.object({
   versions: z.tuple([z.string()], z.string()),
   /** Versions that are served with images of the simulated Cilium. */
   withSimulatedCilium: z.array(z.string()),
+  /** Versions whose archives are only downloaded once a node asks for one. */
+  withoutArchives: z.array(z.string()),
   /** Whether the launcher can download more releases into the directory. */
   canFetch: z.boolean(),
 })
@@ -47,19 +50,25 @@ export function simulatedReleases({ directory, arch, bundled }: ReleaseOptions):
   return { directory, provide }
 }
 
-/** The user's releases, completed with the simulated Cilium where they have none. */
+/**
+ * The user's releases, completed with the simulated Cilium where they have none.
+ * @param fetch asks the launcher to download a release
+ */
 export function userReleases(
   mirror: UserMirror,
   { directory, arch, bundled }: ReleaseOptions,
+  fetch: (version: string) => Promise<unknown>,
 ): MirrorOptions {
+  const download = oncePerKey(fetch)
   const build = oncePerKey(async (version) => {
     const [real, served] = [join(mirror.directory, version), join(directory, version)]
     if (mirror.withSimulatedCilium.includes(version))
       await assembleRelease({ real, directory: served, program: bundled('rke2.js'), arch })
     else await mkdir(directory, { recursive: true }).then(() => symlink(real, served))
   })
-  const provide = async (version: string) => {
+  const provide = async (version: string, file: string) => {
     if (!mirror.versions.includes(version)) return false
+    if (mirror.withoutArchives.includes(version) && file !== checksumList(arch)) await download(version)
     await build(version)
     return true
   }
@@ -95,7 +104,7 @@ export async function addRelease(
 }
 
 /** Runs `work` once per key. Concurrent calls wait for the first. */
-function oncePerKey(work: (key: string) => Promise<void>) {
+function oncePerKey(work: (key: string) => Promise<unknown>) {
   const inOrder = createQueue()
   const done = new Set<string>()
   return (key: string) =>

@@ -115,6 +115,7 @@ function launch(options: StartOptions, access: NamespaceAccess, state: string): 
     directory: artifacts.directory,
     versions: artifacts.releases.map(({ version }) => version),
     withSimulatedCilium: artifacts.releases.filter(needsSimulatedCilium).map(({ version }) => version),
+    withoutArchives: artifacts.releases.filter((one) => one.archiveBytes).map(({ version }) => version),
     canFetch: options.fetchRelease !== undefined,
   }
   const { controlPlane, kubernetes } = setup

@@ -1,4 +1,5 @@
 import { mkdir, readFile, writeFile } from 'node:fs/promises'
+import { availableParallelism } from 'node:os'
 import { dirname, join } from 'node:path'
 import type { CgroupHierarchy } from './cgroup-plan.ts'
 import { INTERNET_ADDRESS } from './firewall.ts'
@@ -33,6 +34,23 @@ const PROBES = `RKE2_CONTROL_PLANE_PROBE_CONFIGURATION=${[
   'kube-apiserver-liveness-period-seconds=30',
   'kube-apiserver-liveness-failure-threshold=4',
 ]}\n`
+
+const STATIC_PODS = [
+  'ETCD',
+  'KUBE_APISERVER',
+  'KUBE_CONTROLLER_MANAGER',
+  'KUBE_SCHEDULER',
+  'CLOUD_CONTROLLER_MANAGER',
+]
+
+/**
+ * Gives the Go programs of each server its share of the cores. Each would otherwise keep a thread for every core, and waking those costs more
+ * than they achieve. The user's `…-extra-env` takes precedence.
+ */
+export function shareOfCores(cores: number, servers: number): string {
+  const limit = `GOMAXPROCS=${Math.ceil(cores / servers)}\n`
+  return servers > 1 ? limit + STATIC_PODS.map((pod) => `RKE2_${pod}_EXTRA_ENV=${limit}`).join('') : ''
+}
 
 /**
  * Drop-in settings for RKE2's kubelet and containerd that are necessary on this host. RKE2 reads them from
@@ -84,12 +102,12 @@ function placeSettings(settings: Record<string, string>, isOnSite: boolean): Rec
 export async function writeContainerSettings(
   disk: string,
   cgroups: readonly CgroupHierarchy[],
-  isOnSite: boolean,
+  { isOnSite, servers = 1 }: { isOnSite: boolean; servers?: number | undefined },
 ): Promise<void> {
   const settings = containerSettings(cgroups, canRaiseLimits(await readFile('/proc/self/status', 'utf8')))
   const files = {
     ...placeSettings(settings, isOnSite),
-    'etc/default/rke2-server': `${PROXY}${REQUESTS}${PROBES}`,
+    'etc/default/rke2-server': `${PROXY}${REQUESTS}${PROBES}${shareOfCores(availableParallelism(), servers)}`,
     'etc/default/rke2-agent': PROXY,
   }
   for (const [path, text] of Object.entries(files)) {

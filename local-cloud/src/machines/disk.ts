@@ -57,7 +57,7 @@ const CONTAINER_DISK_GIB = 20
 export async function createDisk(
   disk: string,
   spec: MachineSpec,
-  store: Pick<Store, 'path' | 'hostResources' | 'hasUplink' | 'diskBytes' | 'preinstalled'>,
+  store: Pick<Store, 'path' | 'hostResources' | 'hasUplink' | 'diskBytes' | 'preinstalled' | 'servers'>,
 ): Promise<void> {
   const { hostResources, diskBytes = CONTAINER_DISK_GIB * 1024 ** 3 } = store
   await mkdir(disk, { recursive: true })
@@ -74,7 +74,11 @@ export async function createDisk(
   const release = preinstalledOn(spec, store)
   if (release) await linkRelease(release, store.path, disk)
   await writeIdentity(join(disk, 'etc'), spec, store)
-  if (hostResources) await writeContainerSettings(disk, hostResources.cgroups, isOnSite(spec))
+  if (hostResources)
+    await writeContainerSettings(disk, hostResources.cgroups, {
+      isOnSite: isOnSite(spec),
+      servers: store.servers,
+    })
   const userData = join(disk, 'root/var/lib/cloud/instance/user-data.txt')
   if (spec.userData !== undefined) await writeFile(userData, spec.userData, { mode: 0o600 })
   for (const unit of ['amazon-ssm-agent.service', 'cloud-final.service', 'systemd-networkd.service'])
@@ -90,10 +94,7 @@ export async function createDisk(
 }
 
 /** The preinstalled release, if the machine is new and its user data would install this very release. */
-export const preinstalledOn = (
-  { imageId, userData }: MachineSpec,
-  { preinstalled }: Pick<Store, 'preinstalled'>,
-) =>
+const preinstalledOn = ({ imageId, userData }: MachineSpec, { preinstalled }: Pick<Store, 'preinstalled'>) =>
   imageId === undefined && userData?.includes(`RKE2_VERSION='${preinstalled?.version}'`)
     ? preinstalled
     : undefined

@@ -2,9 +2,8 @@ import { once } from 'node:events'
 import { readFile, rm } from 'node:fs/promises'
 import type { Server } from 'node:http'
 import { join, relative } from 'node:path'
-import { holdFirstRequest } from '../host/preinstall/hold-first-request.ts'
 import { createMachineCgroups } from './cgroups.ts'
-import { createDisk, preinstalledOn, removeDisk, saveDisk } from './disk.ts'
+import { createDisk, removeDisk, saveDisk } from './disk.ts'
 import { enter } from './enter.ts'
 import type { MachineSpec } from './hypervisor.ts'
 import { pidInside, processesOf, signalAll } from './processes.ts'
@@ -74,8 +73,6 @@ export async function createMachine({
   const journal = createJournal(Date.now)
   let consoleText = ''
   let running: Running | undefined
-  /** Set at the first boot. */
-  let stopHolding: (() => void) | undefined
   const writeConsole = (line: string) => {
     consoleText = `${consoleText}${line}\n`.slice(-CONSOLE_BYTES)
   }
@@ -121,14 +118,11 @@ export async function createMachine({
       forget(mine)
       onPowerOff()
     })
-    if (preinstalledOn(spec, store))
-      stopHolding ??= await holdFirstRequest(`/proc/${sandbox.init}/root`, join(disk, 'control'))
     await manager.startEnabled()
   }
   const forget = ({ manager, control }: Running) => {
     running = undefined
     onPower(false)
-    stopHolding?.()
     notifySockets.close(notifyPath)
     manager.abandonAll()
     control.close()

@@ -14,7 +14,7 @@ export interface MirrorOptions {
   /** Contains `<version>/<file>`. */
   directory: string
   /** Creates a version's directory on its first request. False for an unknown version. */
-  provide: (version: string) => Promise<boolean>
+  provide: (version: string, file: string) => Promise<boolean>
 }
 
 /** Serves `/rke2/<version>/<file>`, as GitHub serves release downloads: `+` written as %2B, 404 for anything unknown. */
@@ -22,7 +22,8 @@ export function createMirror({ directory, provide }: MirrorOptions) {
   return async (request: IncomingMessage, response: ServerResponse): Promise<void> => {
     const [, version, file] =
       decodeURIComponent(request.url ?? '').match(/^\/rke2\/(v[\w.+-]+)\/([\w.+-]+)$/) ?? []
-    const path = version && file && (await provide(version)) ? join(directory, version, file) : undefined
+    const path =
+      version && file && (await provide(version, file)) ? join(directory, version, file) : undefined
     const size = path && (await stat(path).catch(() => undefined))?.size
     if (!path || size === undefined) return void response.writeHead(404).end('Not Found\n')
     response.writeHead(200, { 'Content-Type': 'application/octet-stream', 'Content-Length': size })

@@ -15,6 +15,7 @@ import prepareScript from './scripts/prepare-host.sh'
 import userDataScript from './scripts/run-user-data.sh'
 import runcScript from './scripts/runc.sh'
 import shimScript from './scripts/shim.sh'
+import skipWaitsScript from './scripts/skip-waits.py'
 import translateScript from './scripts/translate-addresses.sh'
 import { networkdUnit, userDataUnit } from './system-units.ts'
 
@@ -45,6 +46,8 @@ export interface Store {
   hasUplink?: boolean
   /** Size of each disk of machines that run containers, if it is limited by the host's free space. */
   diskBytes?: number | undefined
+  /** How many servers are planned, if that is known. */
+  servers?: number | undefined
   /** The mounted release that new machines get. */
   preinstalled?: ReleaseDisk | undefined
 }
@@ -74,6 +77,7 @@ export async function prepareStore(store: Store, programs: Programs, settings: o
   await writeScript(path('programs/run-user-data.sh'), userDataScript)
   await writeScript(path('programs/shim.sh'), shimScript)
   await writeScript(path('programs/runc.sh'), runcScript)
+  await writeFile(path('programs/skip-waits.py'), skipWaitsScript)
   await installAgent(store.path, programs.agent)
   await writeFile(path('usr/lib/systemd/system/cloud-final.service'), userDataUnit)
   await writeFile(path('usr/lib/systemd/system/systemd-networkd.service'), networkdUnit)

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals'
-import { canRaiseLimits, containerSettings } from '../../src/machines/container-settings.ts'
+import { canRaiseLimits, containerSettings, shareOfCores } from '../../src/machines/container-settings.ts'
 
 const first = { controllers: 'pids', mount: 'pids', directory: '/a' }
 const beside = { controllers: '', mount: 'unified', directory: '/b' }
@@ -16,4 +16,17 @@ test('drop-ins are only written when this host needs them', () => {
 test('detects whether the host can grant CAP_SYS_RESOURCE', () => {
   expect(canRaiseLimits('CapEff:\t0000000000000000\nCapBnd:\t000001ffffffffff\n')).toBe(true)
   expect(canRaiseLimits('CapEff:\t000001ffffffffff\nCapBnd:\t000001fffeffffff\n')).toBe(false)
+})
+
+test.each([
+  [2, 3, 1],
+  [4, 3, 2],
+])('on %i cores, each of %i servers gets %i for RKE2 and its control plane', (cores, servers, share) => {
+  const lines = shareOfCores(cores, servers).split('\n')
+  expect(lines).toContain(`GOMAXPROCS=${share}`)
+  expect(lines).toContain(`RKE2_KUBE_APISERVER_EXTRA_ENV=GOMAXPROCS=${share}`)
+})
+
+test('a single server gets all cores', () => {
+  expect(shareOfCores(2, 1)).toBe('')
 })

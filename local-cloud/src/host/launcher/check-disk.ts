@@ -16,8 +16,8 @@ const DISKS = '/var/tmp'
  * and 4.6 GB for one of 0.64 GB. That is 0.5 GB and 6.5 times the release, or 6.9 times a published one of 1.2 GB.
  */
 const RELEASES_PER_DISK = 7
-/** Releases of 0.64 and 1.3 GB extracted to 2.2 and 4.3 GB. The second factor is an estimate of what compressed layers add when they are unpacked. */
-const [EXTRACTED_RELEASES, UNPACKED_RELEASES] = [3.5, 0.5]
+/** Releases of 0.64 and 1.3 GB were unpacked to 2.2 and 4.3 GB. For a moment, a layer exists both packed and unpacked. */
+const UNPACKED_RELEASES = 4
 /** What a node writes beside a preinstalled release, with reserve: a new server had 0.23 GB. */
 const PREINSTALLED_BYTES = 0.4e9
 /** A node has the user's images packed and unpacked. The host has what Docker has saved, and the copy that nodes download. */
@@ -58,7 +58,7 @@ export const checkSpaceToExtract = (bytes: number, directory: string): void =>
   void checkDiskSpace({
     what: 'unpacking RKE2',
     directory,
-    bytes: (EXTRACTED_RELEASES + UNPACKED_RELEASES) * bytes,
+    bytes: UNPACKED_RELEASES * bytes,
     hint: `Free some disk space, or set XDG_CACHE_HOME to a directory on a larger disk. ${FREE_SPACE}`,
   })
 
@@ -75,7 +75,7 @@ export function planDisks(
   const machines = Math.max(servers + agents, 1)
   const rke2 = releaseDisk ? PREINSTALLED_BYTES : RELEASES_PER_DISK * releaseBytes
   const images = COPIES_OF_IMAGES * imageBytes
-  const host = HOST_BYTES + images + (releaseDisk?.parts ? UNPACKED_RELEASES * releaseDisk.bytes : 0)
+  const host = HOST_BYTES + images + (releaseDisk?.parts?.growthBytes ?? 0)
   const free = checkDiskSpace({
     what: `a real RKE2 on ${pluralize(machines, 'machine')}${imageBytes ? `, with ${Math.ceil(imageBytes / 1e6)} MB of your images,` : ''}`,
     directory,
@@ -101,7 +101,8 @@ export function planOwnInstallations({ nodes, contents }: DiskPlan, reason: stri
 }
 
 /** The size of a release's files, in bytes. */
-export async function measureRelease({ directory }: Release): Promise<number> {
+export async function measureRelease({ directory, archiveBytes }: Release): Promise<number> {
+  if (archiveBytes) return archiveBytes
   const files = await readdir(directory)
   const sizes = await Promise.all(files.map(async (file) => (await stat(join(directory, file))).size))
   return sizes.reduce((total, size) => total + size, 0)

@@ -1,9 +1,10 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { type FileHandle, mkdir } from 'node:fs/promises'
+import type { Writable } from 'node:stream'
 import { text } from 'node:stream/consumers'
-import { pipeline } from 'node:stream/promises'
 import { setTimeout } from 'node:timers/promises'
+import { promisify } from 'node:util'
 
 const PIECE_BYTES = 1024 ** 2
 
@@ -21,7 +22,7 @@ export async function extractArchive(file: FileHandle, written: Promise<unknown>
       once(child, 'close'),
       text(child.stderr),
       // A broken pipe only follows from the failure of a program.
-      pipeline(follow(file, written), child.stdin).catch(() => undefined),
+      follow(file, written, child.stdin).catch(() => undefined),
     ])
     if (code !== 0) throw new Error(errors.trim().split('\n')[0])
   } finally {
@@ -29,15 +30,24 @@ export async function extractArchive(file: FileHandle, written: Promise<unknown>
   }
 }
 
-async function* follow(file: FileHandle, written: Promise<unknown>): AsyncGenerator<Buffer> {
+/** With a single buffer: the kernel would have to clear the pages of each new one. */
+async function follow(file: FileHandle, written: Promise<unknown>, output: Writable): Promise<void> {
+  const buffer = Buffer.allocUnsafe(PIECE_BYTES)
+  const write = promisify((piece: Buffer, done: (error?: Error | null) => void) => output.write(piece, done))
   let isComplete = false
   void Promise.allSettled([written]).then(() => (isComplete = true))
-  for (let position = 0; ; ) {
-    const wasComplete = isComplete
-    const { buffer, bytesRead } = await file.read(Buffer.allocUnsafe(PIECE_BYTES), 0, PIECE_BYTES, position)
-    position += bytesRead
-    if (bytesRead) yield buffer.subarray(0, bytesRead)
-    else if (wasComplete) return
-    else await setTimeout(20)
+  // `write` reports it too.
+  output.on('error', () => undefined)
+  try {
+    for (let position = 0; ; ) {
+      const wasComplete = isComplete
+      const { bytesRead } = await file.read(buffer, 0, PIECE_BYTES, position)
+      position += bytesRead
+      if (bytesRead) await write(buffer.subarray(0, bytesRead))
+      else if (wasComplete) return
+      else await setTimeout(20)
+    }
+  } finally {
+    output.end()
   }
 }

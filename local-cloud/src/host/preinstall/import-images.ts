@@ -79,7 +79,11 @@ async function onAllCores<Item>(items: readonly Item[], work: (item: Item) => Pr
   )
 }
 
-async function withContainerd(bin: string, root: string, work: (ctr: Ctr, state: string) => Promise<void>) {
+export async function withContainerd(
+  bin: string,
+  root: string,
+  work: (ctr: Ctr, state: string) => Promise<void>,
+) {
   const state = await mkdtemp(join(tmpdir(), 'ctr'))
   const [config, address] = [join(state, 'config.toml'), join(state, 'sock')]
   await writeFile(config, CONFIG)

@@ -1,9 +1,9 @@
 #!/usr/bin/env bash
-# Installs the release that is mounted at RELEASE on a machine's DISK. Programs and layers never change, so the machine gets links to them,
+# Installs the release that is mounted at RELEASE on the DISK of a machine, which has it at SEEN_AT. Programs and layers never change, so the machine gets links to them,
 # and all machines share them on disk and in memory. Databases and small files are copied.
 set -euo pipefail
 shopt -s nullglob
-: "${RELEASE:?}" "${DISK:?}" "${VERSION:?}" "${BYTES:?}"
+: "${RELEASE:?}" "${SEEN_AT:?}" "${DISK:?}" "${VERSION:?}" "${BYTES:?}"
 umask 022
 rke2=$DISK/root/var/lib/rancher/rke2
 own=$DISK/root/var/lib/rke2-action
@@ -13,7 +13,7 @@ cd "$RELEASE"
 link_into() {
   local paths=("${@:2}")
   mkdir -p "$1"
-  ln -s -t "$1" "${paths[@]/#//opt/local-cloud/release/}"
+  ln -s -t "$1" "${paths[@]/#/"$SEEN_AT"/}"
 }
 
 mkdir -p "$rke2/agent/images" "$own/artifacts/$VERSION"
@@ -31,6 +31,12 @@ for shim in data/*/bin/containerd-shim*; do cp --remove-destination --preserve=m
 cp -a --parents containerd/*/*.db "$rke2/agent"
 for directory in containerd/io.containerd.{snapshotter.v1.overlayfs/snapshots,content.v1.content/blobs/sha256}; do
   link_into "$rke2/agent/$directory" "$directory"/*
+done
+
+for role in server agent; do
+  mkdir -p "$DISK/etc/systemd/system/rke2-$role.service.d"
+  printf '%s\n' '[Service]' "ExecStartPre=-/usr/bin/python3 -IS /opt/local-cloud/skip-waits.py $role" \
+    'ExecStopPost=-/usr/bin/pkill -f /opt/local-cloud/skip-waits.py' >"$DISK/etc/systemd/system/rke2-$role.service.d/80-skip-waits.conf"
 done
 
 # What the nodes' install.sh and import-images.sh would have left. RKE2 protects the listed images from the kubelet's cleanup.

@@ -1,4 +1,13 @@
-import { existsSync, readdirSync, rmSync, statfsSync, statSync, utimesSync, writeFileSync } from 'node:fs'
+import {
+  existsSync,
+  readdirSync,
+  rmSync,
+  statfsSync,
+  statSync,
+  truncateSync,
+  utimesSync,
+  writeFileSync,
+} from 'node:fs'
 import { open } from 'node:fs/promises'
 import { basename, join } from 'node:path'
 import { allOf } from '../../../../src/runtime/all-of.ts'
@@ -12,17 +21,24 @@ import { cacheDirectory } from '../tools/cache-directory.ts'
 import { sha256Of } from '../tools/sha256-of.ts'
 import { extractArchive } from './extract-archive.ts'
 import { notPreinstalled, type ReleaseDisk } from './release-disk.ts'
+import { measureImages, readImages } from './release-images.ts'
 
 /** Ends the name of a disk in the cache. Count up when its layout changes. */
-const SUFFIX = '.1.ext4'
+const SUFFIX = '.2.ext4'
 /** A disk takes several GB, and `stable` moves every month. */
 const KEPT_DISKS = 2
 /** With less free space, nothing is extracted before the release's size has been checked. */
 const AMPLE_BYTES = 8e9
+/** RKE2's program, and the tables of ext4. */
+const OTHER_BYTES = 300e6
+/** Files fill whole blocks. */
+const SLACK = 1.08
 
 export interface ReleasePreparation {
   /** Extracts an archive of images while it is being downloaded. */
   onDownload: OnDownload
+  /** The release whose checksums are in this directory, if its disk is in the cache. */
+  findInstalled(version: string, directory: string): Promise<Release | undefined>
   /**
    * Finds the release's disk in the cache, or finishes its parts.
    * @returns undefined if machines have to install the release themselves
@@ -57,31 +73,65 @@ export function prepareRelease(log: (line: string) => void, { isKept = true } = 
       extracted.catch(() => undefined)
       return downloaded
     },
+    async findInstalled(version, directory) {
+      const disk = await findDisk(cache, { version, directory })
+      return disk && { version, directory, rke2: 'real', cilium: 'real', archiveBytes: disk.bytes }
+    },
     async finish(release) {
       const { version, directory, rke2, cilium } = release
       if (rke2 !== 'real' || cilium !== 'real') return discard()
-      const checksum = await sha256Of(join(directory, checksumList(arch)))
-      const file = join(cache, `${version}-${checksum.slice(0, 16)}${SUFFIX}`)
-      const disk = { version, file, bytes: await measureRelease(release) }
-      if (existsSync(file)) {
-        markUsed(file)
-        return discard().then(() => disk)
+      const cached = await findDisk(cache, release)
+      if (cached) {
+        markUsed(cached.file)
+        return discard().then(() => cached)
       }
+      const bytes = await measureRelease(release)
+      const file = join(cache, `${await prefixOfDisk(release)}${bytes}${SUFFIX}`)
       deleteOldDisks(cache)
-      if (started.size < archives.length) checkSpaceToExtract(disk.bytes, work)
+      if (started.size < archives.length) checkSpaceToExtract(bytes, work)
       log(`unpacking RKE2 ${version}`)
       try {
         await allOf(archives.map((name) => extract(name, release)))
+        const images = archives.map((name) => join(work, name))
+        const [empty, program] = [join(work, 'disk'), join(directory, programArchive(arch))]
+        const growthBytes = createDiskFile(empty, images)
+        return { version, bytes, file, parts: { file: empty, program, images, growthBytes, isKept } }
       } catch (error) {
         log(notPreinstalled(error))
         return discard()
       }
-      const [empty, program] = [join(work, 'disk'), join(directory, programArchive(arch))]
-      writeFileSync(empty, '')
-      const images = archives.map((name) => join(work, name))
-      return { ...disk, parts: { file: empty, program, images, isKept } }
     },
   }
+}
+
+type Located = Pick<Release, 'version' | 'directory'>
+
+/** A disk's name begins with this, and goes on with the size of the release's archives. */
+async function prefixOfDisk({ version, directory }: Located): Promise<string> {
+  const checksum = await sha256Of(join(directory, checksumList(hostArchitecture())))
+  return `${version}-${checksum.slice(0, 16)}-`
+}
+
+async function findDisk(cache: string, release: Located): Promise<ReleaseDisk | undefined> {
+  if (!existsSync(join(release.directory, checksumList(hostArchitecture())))) return undefined
+  const prefix = await prefixOfDisk(release)
+  const name = readdirSync(cache).find((one) => one.startsWith(prefix) && one.endsWith(SUFFIX))
+  if (!name) return undefined
+  const bytes = Number(name.slice(prefix.length, -SUFFIX.length))
+  return { version: release.version, bytes, file: join(cache, name) }
+}
+
+/**
+ * No larger than its content needs, because actions/cache restores even the holes of a file.
+ * @param images the extracted archives, which are deleted as the disk fills
+ * @returns how much more space that takes, in bytes
+ */
+function createDiskFile(file: string, images: readonly string[]): number {
+  const { packed, installed } = measureImages(images.flatMap(readImages))
+  const bytes = Math.ceil(installed * SLACK + OTHER_BYTES)
+  writeFileSync(file, '')
+  truncateSync(file, bytes)
+  return Math.max(bytes - packed, 0)
 }
 
 const remove = (path: string) => rmSync(path, { recursive: true, force: true, maxRetries: 3 })

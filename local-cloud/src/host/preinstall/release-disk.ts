@@ -1,6 +1,5 @@
 import { mkdir, rename, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { setTimeout } from 'node:timers/promises'
 import * as z from 'zod'
 import { allOf } from '../../../../src/runtime/all-of.ts'
 import { messageOf } from '../../../../src/runtime/errors.ts'
@@ -8,6 +7,7 @@ import { runCommand } from '../../machines/run-command.ts'
 import { importImages } from './import-images.ts'
 import linkScript from './link-release.sh'
 import { dataDirectoryOf, isRuntime, readImages } from './release-images.ts'
+import { tryRelease } from './try-release.ts'
 
 /**
  * A release of RKE2, installed on a disk image that all machines read. One file of the user's holds it, so the user can delete it, although most
@@ -19,9 +19,15 @@ export const releaseDisk = z.object({
   bytes: z.int(),
   /** The disk image in the cache. */
   file: z.string(),
-  /** Set if that does not exist yet: an empty file for it, the archive of the program, and the extracted archives of images. */
+  /** Set if that does not exist yet: an empty file for it, the archive of the program, the extracted archives of images, and the space that it still needs. */
   parts: z
-    .object({ file: z.string(), program: z.string(), images: z.array(z.string()), isKept: z.boolean() })
+    .object({
+      file: z.string(),
+      program: z.string(),
+      images: z.array(z.string()),
+      growthBytes: z.int(),
+      isKept: z.boolean(),
+    })
     .optional(),
 })
 export type ReleaseDisk = z.output<typeof releaseDisk>
@@ -37,7 +43,7 @@ const run = (...argv: [string, ...string[]]) => runCommand({ argv })
 /**
  * Mounts the disk read-only for all machines. Builds it first, unless it is in the cache.
  * @param report gets the error if the new disk can't be kept for the next start
- * @throws Error if it can't be built or mounted. It is deleted then
+ * @throws Error if it can't be built or mounted, or doesn't run. It is deleted then
  */
 export async function mountReleaseDisk(
   { file, parts }: ReleaseDisk,
@@ -48,6 +54,7 @@ export async function mountReleaseDisk(
   await mkdir(target, { recursive: true })
   try {
     await (parts ? build(parts, target) : run('mount', '-t', 'ext4', '-o', 'loop,ro', file, target))
+    await tryRelease(target)
   } catch (error) {
     await run('umount', '--lazy', target).catch(() => undefined)
     await rm(parts?.file ?? file, { force: true })
@@ -60,8 +67,6 @@ export async function mountReleaseDisk(
 
 /** Only a disk that would survive a power loss gets its name in the cache. The cluster does not wait for that. */
 async function keep(built: string, file: string, target: string): Promise<void> {
-  // By then the first server waits for etcd's election, and the cores are idle.
-  await setTimeout(6_000)
   await run('sync', '--file-system', target)
   await run('mount', '-o', 'remount,ro', target)
   await run('sync', built)
@@ -72,9 +77,7 @@ async function build(parts: NonNullable<ReleaseDisk['parts']>, target: string): 
   const all = parts.images.flatMap(readImages)
   const [runtime, images] = [all.find(isRuntime), all.filter((image) => !isRuntime(image))]
   if (!runtime) throw new Error('the release has no image rke2-runtime')
-  // Only written data uses space.
-  await run('truncate', '--size=16G', parts.file)
-  await run('mkfs.ext4', '-q', '-O', '^has_journal', '-m', '0', parts.file)
+  await run('mkfs.ext4', '-q', '-O', '^has_journal,^resize_inode', '-m', '0', parts.file)
   await run('mount', '-o', 'loop,nobarrier,noinit_itable', parts.file, target)
   const data = join(target, 'data', dataDirectoryOf(runtime))
   await allOf([
@@ -100,6 +103,12 @@ export async function linkRelease(
   store: string,
   disk: string,
 ): Promise<void> {
-  const env = { RELEASE: mountPointIn(store), DISK: disk, VERSION: version, BYTES: String(bytes) }
+  const env = {
+    RELEASE: mountPointIn(store),
+    SEEN_AT: '/opt/local-cloud/release',
+    DISK: disk,
+    VERSION: version,
+    BYTES: String(bytes),
+  }
   await runCommand({ argv: ['bash', '-s'], input: linkScript, env })
 }

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto'
-import { readFileSync, statSync } from 'node:fs'
+import { closeSync, openSync, readFileSync, readSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import * as z from 'zod'
 import { fullImageName } from '../../../../src/decisions/values/image-name.ts'
@@ -61,6 +61,34 @@ const OPTIONAL =
 
 /** Whether an image runs only with special settings. It stays packed, and containerd unpacks it on the node that first needs it. */
 export const isOptional = ({ name }: ReleaseImage): boolean => OPTIONAL.test(name)
+
+/** gzip ends with the size of its content (RFC 1952). */
+function unpackedSizeOf({ file, size, isCompressed }: Layer): number {
+  if (!isCompressed) return size
+  const [trailer, descriptor] = [Buffer.alloc(4), openSync(file, 'r')]
+  try {
+    readSync(descriptor, trailer, 0, trailer.length, size - trailer.length)
+    return trailer.readUInt32LE()
+  } finally {
+    closeSync(descriptor)
+  }
+}
+
+/** What the images take as files now, and once they are installed. containerd shares a layer only on top of the same layers. */
+export function measureImages(images: readonly ReleaseImage[]): { packed: number; installed: number } {
+  const [packed, installed] = [new Map<string, number>(), new Map<string, number>()]
+  for (const image of images) {
+    let chain = ''
+    for (const layer of image.layers) {
+      chain += `/${layer.sha256}`
+      packed.set(layer.sha256, layer.size)
+      if (isOptional(image)) installed.set(layer.sha256, layer.size)
+      else installed.set(chain, unpackedSizeOf(layer))
+    }
+  }
+  const sum = (sizes: Map<string, number>) => [...sizes.values()].reduce((total, size) => total + size, 0)
+  return { packed: sum(packed), installed: sum(installed) }
+}
 
 const DOCKER = 'application/vnd.docker'
 const MANIFEST = `${DOCKER}.distribution.manifest.v2+json`

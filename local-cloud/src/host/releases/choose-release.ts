@@ -21,6 +21,8 @@ export interface Sources {
   channelUrl?: string | undefined
   artifactUrl?: string | undefined
   onDownload?: OnDownload | undefined
+  /** The release, if the cache has an installation for the checksums in this directory. Its archives are not downloaded then. */
+  findInstalled?: ((version: string, directory: string) => Promise<Release | undefined>) | undefined
 }
 
 /** RKE2's release channels. */
@@ -33,11 +35,11 @@ export const CHANNELS = 'https://update.rke2.io/v1-release/channels'
  */
 export async function chooseRelease(
   requested: string,
-  { channelUrl, artifactUrl, onDownload }: Sources,
+  sources: Sources,
   log: (line: string) => void,
 ): Promise<Artifacts> {
   if (isLocation(requested)) {
-    if (channelUrl ?? artifactUrl)
+    if (sources.channelUrl ?? sources.artifactUrl)
       throw new UserError(`--rke2 ${requested} already names a release, so there is nothing to look up`, {
         hint: 'Remove --channel-url and --artifact-url, or pass a version or a channel: --rke2 v1.35.',
       })
@@ -45,14 +47,14 @@ export async function chooseRelease(
   }
   return {
     directory: releaseCache(),
-    releases: [await chooseVersion(requested, { channelUrl, artifactUrl, onDownload }, log)],
+    releases: [await chooseVersion(requested, sources, log)],
   }
 }
 
 /** Resolves a version or a channel, and downloads it into the cache. @throws UserError */
 export async function chooseVersion(
   typed: string,
-  { channelUrl, artifactUrl, onDownload }: Sources,
+  { channelUrl, artifactUrl, onDownload, findInstalled }: Sources,
   log: (line: string) => void,
 ): Promise<Release> {
   const requested = normalizeVersion(typed)
@@ -61,7 +63,9 @@ export async function chooseVersion(
     throw new UserError(`--rke2: ${fault}`, {
       hint: 'You can also pass a directory or the URL of a release.',
     })
-  const cached = artifactUrl === undefined ? await findCachedRelease(requested) : undefined
+  const installed = async (version: string) => findInstalled?.(version, join(releaseCache(), version))
+  const cached =
+    artifactUrl === undefined && ((await installed(requested)) ?? (await findCachedRelease(requested)))
   if (cached) return cached
   const mirror = (artifactUrl ?? RELEASES).replace(/\/+$/, '')
   const eventLog = createLog({ write: ({ message }) => log(message), mask: () => undefined }, () => 0)
@@ -73,8 +77,12 @@ export async function chooseVersion(
   if (version !== requested) log(`${requested} resolves to RKE2 ${version}`)
   const { directory } = await fetchRelease(artifactsUrl(mirror, version), hostArchitecture(), log, {
     onDownload,
+    isNeeded: async () => !(await installed(version)),
   })
-  return inspectRelease(version, join(directory, version), hostArchitecture(), { isVerified: true })
+  return (
+    (await installed(version)) ??
+    inspectRelease(version, join(directory, version), hostArchitecture(), { isVerified: true })
+  )
 }
 
 /** Whether the value is a directory or a URL rather than a version or a channel. */

@@ -36,7 +36,7 @@ export async function fetchRelease(
   url: string,
   arch: Architecture,
   log: (line: string) => void,
-  options: Pick<FetchOptions, 'only' | 'onDownload'> = {},
+  options: Pick<FetchOptions, 'only' | 'onDownload' | 'isNeeded'> = {},
 ): Promise<FetchedRelease> {
   const base = url.replace(/\/+$/, '')
   const version = decodeURIComponent(base.slice(base.lastIndexOf('/') + 1))
@@ -60,18 +60,21 @@ interface FetchOptions {
   /** Chooses other files than those that a cluster needs. */
   only?: (file: string) => boolean
   onDownload?: OnDownload | undefined
+  /** Whether more than the checksums are needed, which have been downloaded by then. */
+  isNeeded?: () => Promise<boolean>
 }
 
 async function fetchInto(
   place: string,
   base: string,
-  { arch, log, only, onDownload = (_, start) => start() }: FetchOptions,
+  { arch, log, only, isNeeded, onDownload = (_, start) => start() }: FetchOptions,
 ): Promise<void> {
   await mkdir(place, { recursive: true })
   const list = join(place, checksumList(arch))
   const text = await downloadText(`${base}/${checksumList(arch)}`, log)
   await writeFile(`${list}.part`, text)
   await rename(`${list}.part`, list)
+  if (isNeeded && !(await isNeeded())) return
   const sums = readChecksums(text)
   const names = only ? [...sums.keys()].filter(only) : await filesForCluster(base, arch, log)
   const wanted: Wanted[] = []

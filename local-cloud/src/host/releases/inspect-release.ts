@@ -24,6 +24,8 @@ export interface Release {
   rke2: Mode
   /** `simulated` beside a real RKE2 when the mirror has only the list of Cilium's images, not the images. */
   cilium: Mode
+  /** Set if an installation in the cache makes its archives unnecessary, so that they may be missing: their size. */
+  archiveBytes?: number
 }
 
 /** Whether images of the simulated Cilium must be built. The simulated RKE2 includes them. */

@@ -18,6 +18,8 @@ const SILENCE_MS = 30_000
 const DEADLINE_MS = 30 * 60_000
 const REDIRECTS = 5
 const PROGRESS_MS = 5_000
+/** Lets several pieces of a download share one system call. */
+const WRITE_BYTES = 4 * 1024 ** 2
 
 export interface Download {
   url: string
@@ -88,7 +90,11 @@ async function fetchRest(
   const progress = setInterval(() => log(`${name}: ${megabytes(done)} of ${megabytes(total)}`), PROGRESS_MS)
   answer.on('data', (piece: Buffer) => (done += piece.length))
   try {
-    await pipeline(answer, createWriteStream(part, { flags: start ? 'a' : 'w' }), { signal: deadline })
+    await pipeline(
+      answer,
+      createWriteStream(part, { flags: start ? 'a' : 'w', highWaterMark: WRITE_BYTES }),
+      { signal: deadline },
+    )
   } catch (error) {
     // A full disk is no reason to retry.
     throw writeFault(part, error)

@@ -30,20 +30,20 @@ const home = mkdtempSync('/var/tmp/share-release-')
 afterAll(() => rmSync(home, { recursive: true }))
 
 /** The parts of a release with a runtime image that has these programs, and two images with busybox. */
-function writeRelease(programs: Record<string, string>) {
+function writeRelease(programs: Record<string, string>, image: string) {
   const work = mkdtempSync(join(home, 'release-'))
   for (const name of ['runtime/bin', 'runtime/charts', 'program/bin', 'images', 'optional', 'store', 'disk'])
     mkdirSync(join(work, name), { recursive: true })
   for (const [name, body] of Object.entries(programs))
     writeFileSync(join(work, 'runtime/bin', name), `#!/bin/bash\n${body}\n`, { mode: 0o755 })
-  for (const [directory, name] of Object.entries({ images: IMAGE, optional: OPTIONAL }))
+  for (const [directory, name] of Object.entries({ images: image, optional: OPTIONAL }))
     execFileSync('tar', ['-xC', join(work, directory)], { input: packImage(name, `of-${directory}`) })
   const config = { rootfs: { diff_ids: [`sha256:${'0'.repeat(64)}`] } }
   const manifest = [{ Config: 'config', RepoTags: ['rancher/rke2-runtime:v1'], Layers: ['layer.tar'] }]
   writeFileSync(join(work, 'runtime/config'), JSON.stringify(config))
   writeFileSync(join(work, 'runtime/manifest.json'), JSON.stringify(manifest))
   const pack =
-    'tar -cf runtime/layer.tar -C runtime bin charts; touch program/bin/rke2 new.ext4; tar -czf rke2.tgz -C program bin'
+    'tar -cf runtime/layer.tar -C runtime bin charts; touch program/bin/rke2; truncate -s 300M new.ext4; tar -czf rke2.tgz -C program bin'
   execFileSync('sh', ['-ec', pack], { cwd: work })
   const images = ['runtime', 'images', 'optional'].map((name) => join(work, name))
   const parts = { file: join(work, 'new.ext4'), program: join(work, 'rke2.tgz'), images, isKept: false }
@@ -51,8 +51,8 @@ function writeRelease(programs: Record<string, string>) {
 }
 
 /** Installs the release, then runs a script, in namespaces that take their mounts and processes with them. */
-function share(programs: Record<string, string>, { releaseBytes = 1, next = '' } = {}) {
-  const { work, releaseDisk } = writeRelease(programs)
+function share(programs: Record<string, string>, { releaseBytes = 1, next = '', image = IMAGE } = {}) {
+  const { work, releaseDisk } = writeRelease(programs, image)
   const disks = { bytes: 7, nodes: { servers: 1, agents: 0 }, contents: { releaseBytes, imageBytes: 0 } }
   const script = `mount -t tmpfs run /run; "$@" "$PWD/store" "$PWD/disk"\n${next}`
   const { stdout, stderr } = spawnSync(
@@ -118,6 +118,14 @@ for image in ${IMAGE} ${OPTIONAL}; do ctr -n k8s.io run --rm --cgroup '' $image 
       expect(output).toMatch(
         /^warning: each node installs RKE2 by itself.*unknown version\s+disks of \d{10,} bytes, not shared\nls: cannot access/,
       )
+    })
+
+    test('if an image is imported but does not run, each machine installs the release itself', () => {
+      const output = share(PROGRAMS, { image: 'docker.io/rancher/hardened-etcd:v1' })
+      expect(output).toMatch(
+        /^warning: each node installs RKE2 by itself.*hardened-etcd:v1 does not run: chroot.*‘?etcd/,
+      )
+      expect(output).toMatch(/not shared\n$/)
     })
 
     test('if the installation fails and full disks don’t fit, the error has both reasons', () => {

@@ -20,3 +20,7 @@ test('a release of 0.64 GB gets the 2.2 GB to which it extracts, and half its si
   const check = () => checkSpaceToExtract(0.64e14, tmpdir())
   expect(check).toThrow('needs 256000.0 GB')
 })
+
+test('the space that compressed layers still need is planned too', () => {
+  expect(plan({ releaseDisk: { bytes: 1.2e9, parts: { growthBytes: 3e9 } } })).toThrow('needs 140005.0 GB')
+})

@@ -8,12 +8,12 @@ const base = mkdtempSync(join(tmpdir(), 'release-images-'))
 afterAll(() => rmSync(base, { recursive: true }))
 export const [UNPACKED, PACKED] = ['a'.repeat(64), 'b'.repeat(64)]
 
-export function read(layer: string, name = 'rancher/mirrored-pause:3.6') {
+export function read(layer: string, name = 'rancher/mirrored-pause:3.6', content: string | Buffer = 'layer') {
   const directory = mkdtempSync(join(base, 'archive-'))
   const files = {
     'manifest.json': JSON.stringify([{ Config: 'config', RepoTags: [name], Layers: [layer] }]),
     config: JSON.stringify({ rootfs: { diff_ids: [`sha256:${UNPACKED}`] } }),
-    [layer]: 'layer',
+    [layer]: content,
   }
   for (const [path, text] of Object.entries(files)) {
     mkdirSync(dirname(join(directory, path)), { recursive: true })

@@ -8,6 +8,7 @@ import {
   readFileSync,
   renameSync,
   rmSync,
+  statSync,
   utimesSync,
   writeFileSync,
 } from 'node:fs'
@@ -34,7 +35,12 @@ beforeEach(() => {
   writeFileSync(at('zstd'), '#!/bin/sh\nexec cat', { mode: 0o755 })
   Object.assign(process.env, { PATH: `${directory}:${PATH}`, XDG_CACHE_HOME: directory })
   writeFileSync(at('layer'), Buffer.alloc(2e6, 1))
-  archive = execFileSync('tar', ['-cC', directory, 'layer'], { maxBuffer: 3e6 })
+  writeFileSync(
+    at('manifest.json'),
+    JSON.stringify([{ Config: 'config', RepoTags: ['a:1'], Layers: ['layer'] }]),
+  )
+  writeFileSync(at('config'), JSON.stringify({ rootfs: { diff_ids: [`sha256:${'0'.repeat(64)}`] } }))
+  archive = execFileSync('tar', ['-cC', directory, 'layer', 'manifest.json', 'config'], { maxBuffer: 3e6 })
   for (const name of [coreImages(arch), ciliumImages(arch), checksumList(arch)])
     writeFileSync(at(name), archive)
 })
@@ -64,11 +70,16 @@ test('an archive is extracted while it is being downloaded', async () => {
 
 test('the next start finds the disk, unless the release has other files', async () => {
   const { file, parts } = await finish()
-  expect(parts.images.map((one) => readdirSync(one))).toEqual([['layer'], ['layer']])
+  expect(parts.images.map((one) => existsSync(join(one, 'layer')))).toEqual([true, true])
   renameSync(parts.file, file)
   expect(await finish()).toEqual({ file, version: 'v1.35.0+rke2r1', bytes: expect.any(Number) })
   appendFileSync(at(checksumList(arch)), 'rebuilt')
   expect(await finish()).toHaveProperty('parts')
+})
+
+test('a disk is little larger than its content, because a cache restores all of it', async () => {
+  const { parts } = await finish()
+  expect(statSync(parts.file).size).toBeLessThan(310e6)
 })
 
 test('a new disk replaces all but the last one used, and what a killed start has left', async () => {

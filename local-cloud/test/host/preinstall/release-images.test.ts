@@ -1,5 +1,6 @@
+import { gzipSync } from 'node:zlib'
 import { expect, test } from '@jest/globals'
-import { dataDirectoryOf, isOptional } from '../../../src/host/preinstall/release-images.ts'
+import { dataDirectoryOf, isOptional, measureImages } from '../../../src/host/preinstall/release-images.ts'
 import { PACKED, read, UNPACKED } from './an-image.ts'
 
 test.each([
@@ -28,4 +29,16 @@ test('the runtime image goes where published releases have it', () => {
 test('an unknown image is unpacked, like those that run by default', () => {
   const names = ['mirrored-cilium-cilium', 'mirrored-cilium-cilium-envoy', 'kube-webhook-certgen', 'new']
   expect(names.filter((name) => isOptional(read('layer', `rancher/${name}:v1`)))).toEqual([names[1]])
+})
+
+const LAYER = gzipSync(Buffer.alloc(100_000))
+
+test('a compressed layer is measured as it will be unpacked, once for all images that share it', () => {
+  const images = ['a:1', 'b:1'].map((name) => read(`${PACKED}.tar.gz`, name, LAYER))
+  expect(measureImages(images)).toEqual({ packed: LAYER.length, installed: 100_000 })
+})
+
+test('the layer of an optional image stays compressed', () => {
+  const image = read(`${PACKED}.tar.gz`, 'rancher/klipper-lb:v1', LAYER)
+  expect(measureImages([image]).installed).toBe(LAYER.length)
 })

@@ -1,5 +1,5 @@
 import { once } from 'node:events'
-import { mkdtempSync, readFileSync, rmSync, statfsSync } from 'node:fs'
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, statfsSync } from 'node:fs'
 import { createServer, type Server } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
@@ -8,6 +8,8 @@ import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from '@jest/
 import { measureRelease, planDisks } from '../../../src/host/launcher/check-disk.ts'
 import { hostArchitecture } from '../../../src/host/releases/architecture.ts'
 import { chooseRelease } from '../../../src/host/releases/choose-release.ts'
+import { checksumList, coreImages } from '../../../src/host/releases/release-files.ts'
+import { userReleases } from '../../../src/serve-releases.ts'
 import { elfHead, packRelease } from './pack-release.ts'
 
 const VERSION = 'v1.35.4+rke2r1'
@@ -66,6 +68,26 @@ test('a channel is resolved to a version, which is downloaded once and then avai
   requests = []
   expect((await choose(VERSION)).releases).toMatchObject([{ version: VERSION }])
   expect(requests).toEqual([])
+})
+
+test('a release that is installed in the cache is not downloaded until a node asks for an archive', async () => {
+  const installed = { version: VERSION, rke2: 'real', cilium: 'real', archiveBytes: 7 }
+  const findInstalled = async (_, place) =>
+    existsSync(join(place, checksumList(arch))) ? { ...installed, directory: place } : undefined
+  const artifacts = await choose('v1.35', { ...sources(), findInstalled })
+  const [release] = artifacts.releases
+  expect(readdirSync(release.directory)).toEqual([checksumList(arch)])
+  expect(await measureRelease(release)).toBe(7)
+
+  const { provide } = userReleases(
+    { ...artifacts, versions: [VERSION], withSimulatedCilium: [], withoutArchives: [VERSION] },
+    { directory: join(cache, 'served'), arch },
+    (version) => choose(version, sources()),
+  )
+  await provide(VERSION, checksumList(arch))
+  expect(readdirSync(release.directory)).toHaveLength(1)
+  await provide(VERSION, coreImages(arch))
+  expect(readdirSync(join(cache, 'served', VERSION))).toContain(coreImages(arch))
 })
 
 test('a directory with releases, or of one release', async () => {

@@ -1,0 +1,49 @@
+import { mkdir, mkdtemp, readdir, readFile, rm } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { allOf } from '../../../../src/runtime/all-of.ts'
+import { messageOf } from '../../../../src/runtime/errors.ts'
+import { SYSTEM_PATH } from '../../machines/enter.ts'
+import { runCommand } from '../../machines/run-command.ts'
+import { withContainerd } from './import-images.ts'
+import linkScript from './link-release.sh'
+
+/** A command for one image of each archive. RKE2 and Cilium's chart start these programs by the same names. */
+const TRIALS = {
+  '/hardened-etcd:': ['etcd', '--version'],
+  '/mirrored-cilium-cilium:': ['sh', '-c', 'command -v cilium-agent'],
+}
+
+/**
+ * Installs the release as on a machine, and runs programs from its images. An import also succeeds if a new containerd can't use our links.
+ * @param release where it is mounted
+ * @throws Error with the output of the program that failed
+ */
+export async function tryRelease(release: string): Promise<void> {
+  const disk = await mkdtemp(join(tmpdir(), 'trial'))
+  try {
+    const env = { RELEASE: release, SEEN_AT: release, DISK: disk, VERSION: 'trial', BYTES: '0' }
+    await runCommand({ argv: ['bash', '-s'], input: linkScript, env })
+    const rke2 = join(disk, 'root/var/lib/rancher/rke2')
+    const [data = ''] = await readdir(join(rke2, 'data'))
+    const names = (await readFile(join(release, 'images.txt'), 'utf8')).split('\n')
+    await withContainerd(join(rke2, 'data', data, 'bin'), join(rke2, 'agent/containerd'), async (ctr) => {
+      const trials = Object.entries(TRIALS).map(async ([part, command], at) => {
+        const [image, root] = [names.find((name) => name.includes(part)), join(disk, `image-${at}`)]
+        if (!image) return
+        await mkdir(root)
+        await ctr(['images', 'mount', image, root])
+        try {
+          await runCommand({ argv: ['chroot', root, ...command], env: { PATH: SYSTEM_PATH } })
+        } catch (cause) {
+          throw new Error(`${image} does not run: ${messageOf(cause)}`, { cause })
+        } finally {
+          await runCommand({ argv: ['umount', root] })
+        }
+      })
+      await allOf(trials)
+    })
+  } finally {
+    await rm(disk, { recursive: true, force: true })
+  }
+}
