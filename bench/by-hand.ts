@@ -11,23 +11,19 @@ import script from './by-hand.sh'
 const PORT = 8100
 const ONE_NODE = { servers: 1, agents: 0, hubble: true, wireguard: false, ciliumValues: {} }
 
-/**
- * Installs RKE2 by hand in one sandbox of a local cloud that shares no installation. It ends with the step's own
- * last wait, so that both have the same finishing line.
- * @returns the seconds of the script alone. A runner exists already, so the start of the sandbox does not count
- */
-export async function measureByHand(runner: LocalRunner, releases: string): Promise<number> {
+/** Starts one sandbox of a local cloud that shares no installation. A runner exists already, so that is no part of the time by hand. */
+export async function prepareByHand(runner: LocalRunner, releases: string) {
   const flags = startFlags({ rke2: releases, port: PORT, state: DISK_BASE, internet: true })
   const start = [process.execPath, join(dist, 'local-cloud/index.js'), 'start', ...flags].map(quote).join(' ')
   const curl = `curl -sS --fail-with-body --noproxy '*' http://127.0.0.1:${PORT}/_local-cloud`
   const ask = (request: object) => runner.run(`${curl}/site -d ${quote(JSON.stringify(request))}`)
   const pid = await runner.run(`${start} </dev/null >/dev/null 2>&1 & echo $!`)
-  try {
-    await runner.run(`${curl}/machines --retry 120 --retry-delay 1 --retry-connrefused`)
-    await ask({ machine: 1 })
+  const stop = () => runner.run(`kill ${pid}; timeout 90 tail --pid ${pid} -f /dev/null`)
+
+  /** It ends with the step's own last wait, so that both have the same finishing line. */
+  async function install(): Promise<void> {
     const release = `http://mirror.local-cloud.internal/rke2/${encodeURIComponent(runner.versions[0] ?? '')}`
     const variables = `RELEASE=${quote(release)} CILIUM=${quote(helmChartConfig(ciliumValues(ONE_NODE)))}`
-    const started = performance.now()
     const { code, output } = JSON.parse(
       await ask({ machine: 1, script: `${variables} bash -c ${quote(script)}` }),
     )
@@ -35,8 +31,14 @@ export async function measureByHand(runner: LocalRunner, releases: string): Prom
     const wait = commandLine(awaitSystem({ scope: 'all', withinSeconds: 240, explains: true }))
     const end = JSON.parse(await ask({ machine: 1, script: wait }))
     if (!end.output.includes('"missing":[]')) throw new Error(`kube-system is not ready:\n${end.output}`)
-    return (performance.now() - started) / 1000
-  } finally {
-    await runner.run(`kill ${pid}; timeout 90 tail --pid ${pid} -f /dev/null`)
+  }
+
+  try {
+    await runner.run(`${curl}/machines --retry 120 --retry-delay 1 --retry-connrefused`)
+    await ask({ machine: 1 })
+    return { install, stop }
+  } catch (error) {
+    await stop()
+    throw error
   }
 }

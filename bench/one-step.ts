@@ -1,62 +1,129 @@
 import { execFileSync } from 'node:child_process'
 import { mkdtempSync, rmSync, statfsSync } from 'node:fs'
+import { cpus } from 'node:os'
 import { join } from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
 import { DISK_BASE } from '../local-cloud/client.ts'
 import { dist } from '../test/e2e/cloud.ts'
-import { startJob } from '../test/e2e/job.ts'
+import { type Job, startJob } from '../test/e2e/job.ts'
 import { type LocalRunner, startLocalRunner } from '../test/e2e/local-runner.ts'
 import { SIX } from '../test/simulator/process/run-job.ts'
-import { measureByHand } from './by-hand.ts'
+import { prepareByHand } from './by-hand.ts'
+import { actIn, CLUSTER } from './life/act.ts'
 
 /** Traefik is RKE2's default since v1.36. */
-const TRAEFIK = { 'rke2-config': 'ingress-controller: traefik' }
-const CLUSTERS = { default: TRAEFIK, three: { ...TRAEFIK, servers: '3' } }
+const ONE_SERVER = { 'rke2-config': 'ingress-controller: traefik' }
+/** Without a short ttl, a machine that shuts down keeps its disk, and isn't lost. */
+const THREE_SERVERS = { ...ONE_SERVER, servers: 3, ttl: '4h' }
+
+export const CASES = {
+  empty: { config: ONE_SERVER, actions: ['cluster'] },
+  filled: { config: ONE_SERVER, actions: ['cluster'], keepsCache: true },
+  three: { config: THREE_SERVERS, actions: ['cluster'], recovers: true },
+  six: { config: THREE_SERVERS, actions: SIX },
+}
+type Case = keyof typeof CASES
+
+export interface Timing {
+  seconds: number
+  /** Of all programs on this machine. */
+  processorSeconds: number
+}
+
+export interface Start extends Timing {
+  gigabytes: number
+  recovery?: Timing
+}
 
 interface Options {
   /** A directory with real releases, of which the oldest is used. */
   releases: string
   /** The commit to compare with; empty for none. */
   baseline: string
-  cluster: keyof typeof CLUSTERS
   /** Value of the input `images`. */
   images: string
   showsLog: boolean
 }
 
-/** Runs the step of the baseline, then that of this checkout, each with an empty cache. The default cluster is then installed by hand. */
-export async function measureOneStep({ releases, baseline, cluster, images, showsLog }: Options) {
+/** A runner on which this checkout and the baseline start clusters in turn. Each has a cache of its own. */
+export async function openBench({ releases, baseline, images, showsLog }: Options) {
   const directory = mkdtempSync(join(DISK_BASE, 'one-step-'))
   const runner = await startLocalRunner(releases)
-  const run = (bundles: string, cache: string) =>
-    runSteps(runner, { ...CLUSTERS[cluster], images }, { bundles, cache: join(directory, cache), showsLog })
-  try {
-    return {
-      before: baseline ? await run(extractBundles(baseline, directory), 'cache-before') : undefined,
-      now: await run(dist, 'cache'),
-      byHand: cluster === 'default' ? await measureByHand(runner, releases) : undefined,
+  const bundles = { now: dist, before: baseline && extractBundles(baseline, directory) }
+  const release = { 'artifact-url': runner.mirror, 'rke2-version': runner.versions[0] ?? '' }
+
+  async function start(name: Case, side: keyof typeof bundles): Promise<Start> {
+    const { config, actions, ...chosen } = CASES[name]
+    const cache = 'keepsCache' in chosen && { XDG_CACHE_HOME: join(directory, `cache-${side}`) }
+    const job = startJob({ ...runner.env, ...cache }, runner.enter, bundles[side])
+    const inputs = { cloud: 'local', 'cluster-name': CLUSTER, config: JSON.stringify(config), images }
+    try {
+      const free = freeBytes()
+      const timing = await time(() => runSteps(job, actions, { ...inputs, ...release }, showsLog))
+      const gigabytes = (free - freeBytes()) / 1e9
+      return { ...timing, gigabytes, ...('recovers' in chosen && { recovery: await recover(job, showsLog) }) }
+    } finally {
+      await job.post('success')
+      await job.end()
+      await waitForDisks(runner)
     }
-  } finally {
-    runner.stop()
-    rmSync(directory, { recursive: true })
+  }
+
+  return {
+    start,
+    async startByHand(): Promise<Timing> {
+      const { install, stop } = await prepareByHand(runner, releases)
+      return time(install).finally(() => stop().then(() => waitForDisks(runner)))
+    },
+    close() {
+      runner.stop()
+      rmSync(directory, { recursive: true })
+    },
   }
 }
 
-/** Runs the root action with three servers, then the six actions with the same checks, each with an empty cache. */
-export async function measureSixSteps({ releases, showsLog }: Pick<Options, 'releases' | 'showsLog'>) {
-  const directory = mkdtempSync(join(DISK_BASE, 'six-steps-'))
-  const runner = await startLocalRunner(releases)
-  const run = (actions: string[]) =>
-    runSteps(
-      runner,
-      { config: JSON.stringify(CLUSTERS.three) },
-      { actions, bundles: dist, cache: join(directory, actions[0]), showsLog },
-    )
-  try {
-    return { one: await run(['cluster']), six: await run(SIX) }
-  } finally {
-    runner.stop()
-    rmSync(directory, { recursive: true })
+/** Only the first action gets inputs. */
+async function runSteps(job: Job, actions: string[], inputs: Record<string, string>, showsLog: boolean) {
+  for (const [at, action] of actions.entries()) {
+    const step = await job.uses(action, at ? {} : inputs)
+    if (step.exitCode || /is not ready (after|and)/.test(step.log)) throw new Error(step.log)
+    if (showsLog) console.error(step.log)
   }
+}
+
+/** Nobody starts a recovery before etcd itself has noticed the loss. */
+const NOTICE_MS = 10_000
+
+/** Loses two of three servers, and times `recover` until a write through the job's kubeconfig succeeds. The rest of that step is cancelled. */
+async function recover(job: Job, showsLog: boolean): Promise<Timing> {
+  const act = actIn(job, { showsLog })
+  await act.loseNodes('server-1', 'server-2')
+  await sleep(NOTICE_MS)
+  let log: string | undefined
+  const step = job.uses('recover', { 'cluster-name': CLUSTER, confirm: CLUSTER }).then((ended) => {
+    log = ended.log
+  })
+  const write = () => act.kubectl('create', 'configmap', `at-${Date.now()}`, '--request-timeout=2s')
+  try {
+    return await time(async () => {
+      while (!(await write().catch(() => ''))) {
+        if (log !== undefined) throw new Error(`recover has ended, and no write succeeds:\n${log}`)
+        await sleep(1000)
+      }
+    })
+  } finally {
+    job.signal?.('SIGINT')
+    await step
+  }
+}
+
+const busySeconds = () =>
+  cpus().reduce((sum, { times }) => sum + times.user + times.nice + times.sys, 0) / 1000
+
+async function time(work: () => Promise<void>): Promise<Timing> {
+  const [started, busy] = [performance.now(), busySeconds()]
+  await work()
+  return { seconds: (performance.now() - started) / 1000, processorSeconds: busySeconds() - busy }
 }
 
 /** @returns the folder with the bundles of this commit */
@@ -75,36 +142,4 @@ export function freeBytes(): number {
   execFileSync('sync')
   const { bavail, bsize } = statfsSync(DISK_BASE)
   return bavail * bsize
-}
-
-/** Only the first of `actions` gets inputs. */
-async function runSteps(
-  runner: LocalRunner,
-  inputs: Record<string, string>,
-  {
-    actions = ['cluster'],
-    bundles,
-    cache,
-    showsLog,
-  }: { actions?: string[]; bundles: string; cache: string; showsLog: boolean },
-) {
-  const job = startJob({ ...runner.env, XDG_CACHE_HOME: cache }, runner.enter, bundles)
-  const release = { 'artifact-url': runner.mirror, 'rke2-version': runner.versions[0] ?? '' }
-  try {
-    const [free, started] = [freeBytes(), performance.now()]
-    const logs = []
-    for (const action of actions) {
-      const step = await job.uses(action, logs.length ? {} : { cloud: 'local', ...release, ...inputs })
-      if (step.exitCode || step.log.includes('not ready after')) throw new Error(step.log)
-      logs.push(step.log)
-    }
-    const log = logs.join('\n')
-    const seconds = (performance.now() - started) / 1000
-    if (showsLog) console.error(log)
-    return { seconds, gigabytes: (free - freeBytes()) / 1e9, lines: log.split('\n').length }
-  } finally {
-    await job.post('success')
-    await job.end()
-    await waitForDisks(runner)
-  }
 }

@@ -4,7 +4,7 @@ import { arch, cpus, totalmem } from 'node:os'
  * @typedef {{ name: string, unit: string, values: number[], target?: number }} Figure the target is an upper limit
  */
 
-const median = (values) => {
+export const median = (values) => {
   const sorted = [...values].sort((a, b) => a - b)
   const middle = sorted.length >> 1
   return sorted.length % 2 ? sorted[middle] : (sorted[middle - 1] + sorted[middle]) / 2

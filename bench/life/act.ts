@@ -12,7 +12,7 @@ const OFF_WITHIN_MS = 60_000
 export type Act = ReturnType<typeof actIn>
 
 /** What the steps do in a job with `cloud: local`. All of it throws if it fails. */
-export function actIn(job: Job) {
+export function actIn(job: Job, { showsLog = true } = {}) {
   const { kubectl } = ensureKubernetesClients(() => undefined)
   /** The longest time without a line, in seconds, by action. */
   const silences: Record<string, number> = {}
@@ -22,7 +22,7 @@ export function actIn(job: Job) {
     job.onLine = (line) => {
       silences[action] = Math.max(silences[action] ?? 0, (performance.now() - lastLineAt) / 1000)
       lastLineAt = performance.now()
-      if (!line.startsWith('::debug::')) console.error(line)
+      if (showsLog && !line.startsWith('::debug::')) console.error(line)
     }
     const step = await job.uses(action, { 'cluster-name': CLUSTER, ...inputs })
     if (step.exitCode !== 0) throw new Error(`${action} ended with ${step.exitCode}`)
