@@ -143,7 +143,7 @@ export const startFirstServer = (options: FirstServer) =>
       ...configuredSettings([options.node], options),
       CILIUM_MANIFEST: options.ciliumManifest,
       CHART_VALUES: JSON.stringify(options.chartValues ?? {}),
-      ORDERED_CHARTS: (options.orderedCharts ?? []).join(' '),
+      ORDERED: (options.orderedCharts ?? []).join(' '),
       STORAGE_MANIFEST: options.storageManifest ?? '',
     },
     timeoutSeconds: START_SECONDS,

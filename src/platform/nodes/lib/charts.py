@@ -15,8 +15,9 @@ HOLDER = 'rke2-action'
 
 def has_crd_chart(name: str) -> bool:
     """Looks into the release, because since v1.36 RKE2 writes its manifests only once the API lists HelmCharts (pkg/bootstrap/bootstrap.go)."""
-    bundled = (node.DATA / 'bin').resolve().with_name('charts') / f'{name}-crd.yaml'
-    return bundled.exists() and not (node.DATA / f'server/manifests/{name}-crd.yaml.skip').exists()
+    # `bin` is a link into the release.
+    is_bundled = (node.DATA / f'bin/../charts/{name}-crd.yaml').exists()
+    return is_bundled and not (node.DATA / f'server/manifests/{name}-crd.yaml.skip').exists()
 
 
 def release(name: str) -> bool:

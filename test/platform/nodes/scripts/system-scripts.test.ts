@@ -110,7 +110,7 @@ else echo 200 {}; fi`,
   })
   mkdirSync(disk('/etc/rancher/rke2'), { recursive: true })
   writeFileSync(disk('/etc/rancher/rke2/config.yaml'), '')
-  const settings = { ORDERED_CHARTS: 'rke2-coredns', CHART_VALUES: '{"rke2-coredns": {"a": 1}}' }
+  const settings = { ORDERED: 'rke2-coredns', CHART_VALUES: '{"rke2-coredns": {"a": 1}}' }
   expect(run(defineScript({ name: 'preset-charts', body: pythonProgram(presetCharts), settings })).code).toBe(
     0,
   )
@@ -258,7 +258,7 @@ esac`,
     writeFileSync(disk(file), '')
   }
   symlinkSync('data/v1.36/bin', disk('/var/lib/rancher/rke2/bin'))
-  const settings = { ORDERED_CHARTS: 'rke2-traefik', CHART_VALUES: '{"rke2-traefik": {}}' }
+  const settings = { ORDERED: 'rke2-traefik', CHART_VALUES: '{"rke2-traefik": {}}' }
   run(defineScript({ name: 'preset-charts', body: pythonProgram(presetCharts), settings }))
   expect(String(calls())).toMatch(/^held\Wcrds\Wreleased/)
 })

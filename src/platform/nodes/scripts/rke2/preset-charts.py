@@ -4,7 +4,7 @@ A HelmChartConfig would take the only name that the user's own can have. So this
 between its CRD and RKE2's manifests. RKE2 ignores it until it adds the chart (k3s-io/helm-controller, shouldManage), and keeps the values
 (rancher/wrangler, pkg/apply). A HelmChart that exists is left alone: a change would replace its job half-way, which can hang.
 
-Those in ORDERED_CHARTS also wait for the chart of their CRDs, if they have one.
+Those in ORDERED also wait for the chart of their CRDs, if they have one.
 """
 
 from __future__ import annotations
@@ -27,7 +27,7 @@ held: set[str] = set()
 
 def create_chart(name: str, values: object) -> bool:
     """Whether the HelmChart exists now."""
-    if name in node.setting('ORDERED_CHARTS').split() and charts.has_crd_chart(name):
+    if name in node.setting('ORDERED').split() and charts.has_crd_chart(name):
         held.add(name)
     chart = {
         'apiVersion': 'helm.cattle.io/v1',
@@ -38,9 +38,9 @@ def create_chart(name: str, values: object) -> bool:
     return web.send_api('POST', charts.PATH, chart).status in (201, 409)
 
 
-def lacks_crds(name: str) -> bool:
+def has_crds(name: str) -> bool:
     job = pages.get(f'{JOBS}/helm-install-{name}-crd', 5, missing_ok=True)
-    return not job.get('status', {}).get('succeeded')
+    return 'succeeded' in job.get('status', {})
 
 
 def may_go_on() -> bool:
@@ -63,5 +63,5 @@ held_until = time.monotonic() + HOLD_SECONDS
 while held and may_go_on():
     time.sleep(1)
     with suppress(kube.KubeError):
-        due = [name for name in held if time.monotonic() > held_until or not lacks_crds(name)]
+        due = [name for name in held if time.monotonic() > held_until or has_crds(name)]
         held -= {name for name in due if charts.release(name)}
