@@ -8,10 +8,10 @@ const isolated = {
   // A timeout is for a test that hangs, so no test sets a shorter one.
   testTimeout: 300_000,
   roots: ['<rootDir>/test', '<rootDir>/local-cloud/test'],
-  extensionsToTreatAsEsm: ['.ts', '.sh', '.py'],
+  extensionsToTreatAsEsm: ['.ts', '.sh', '.py', '.yml'],
   transform: {
     '\\.ts$': '<rootDir>/bin/build/esbuild-transform.mjs',
-    '\\.(sh|py)$': '<rootDir>/bin/build/text-transform.mjs',
+    '\\.(sh|py|yml)$': '<rootDir>/bin/build/text-transform.mjs',
   },
   setupFilesAfterEnv: [
     '<rootDir>/test/offline/refuse-strangers.ts',
@@ -62,7 +62,11 @@ const projects = [
   ['linux', '**/*.linux.test.ts', onLinux],
   ['isolated', '**/*.isolated.test.ts', onlyNode(isolated)],
   ['dist', 'test/dist/*.test.ts', onlyNode(shared)],
-  ['flows', 'test/{context,features,migrations,operations,phases}/**/*.test.ts', onlyNode(shared)],
+  [
+    'flows',
+    'test/{actions/provision-nodes,actions/install-cilium,actions/teardown,context,features,migrations,operations,phases}/**/*.test.ts',
+    onlyNode(shared),
+  ],
   ['unit', '**/*.test.ts', onlyNode(shared)],
 ]
 

@@ -1,7 +1,7 @@
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { type Report, reportSchema } from '../src/verify/report/report.ts'
+import { type Report, reportSchema } from '../src/actions/verify-ha/report/report.ts'
 import { type BenchCloud, startRealCloud } from './bench-cloud.ts'
 import { type Ended, type Inputs, runAction } from './measure-action.ts'
 

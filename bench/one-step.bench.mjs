@@ -50,7 +50,8 @@ async function runInTurn(bench, chosen, sides, rounds) {
       `${name}, ${side}: ${run.seconds.toFixed(1)} s, ${run.processorSeconds.toFixed(0)} processor s`,
     )
   }
-  if (chosen.includes('filled')) for (const side of sides) await bench.start('filled', side)
+  if (chosen.includes('filled'))
+    for (const side of sides) record('restore-cache', side, await bench.fillCache(side))
   for (let round = 0; round < rounds; round++) {
     for (const name of chosen.filter((each) => each !== 'by-hand'))
       for (const side of sides) {
@@ -66,7 +67,7 @@ async function runInTurn(bench, chosen, sides, rounds) {
 function figuresOf(runs) {
   const read = (name, side, field) =>
     runs.filter((run) => run.name === name && run.side === side && field in run).map((run) => run[field])
-  const figures = Object.entries(GOALS).flatMap(([name, target]) => {
+  const figures = [...Object.keys(GOALS), 'restore-cache'].flatMap((name) => {
     const before = read(name, 'before', 'seconds')
     const now = read(name === 'by-hand' ? 'empty' : name, 'now', 'seconds')
     const ratio = before.length && now.length ? [median(now) / median(before)] : []
@@ -76,7 +77,7 @@ function figuresOf(runs) {
       { name, unit: 'GB of disk', values: read(name, 'now', 'gigabytes') },
       { name: `${name}: baseline`, unit: 's', values: before },
       { name: `${name}: baseline`, unit: 'processor s', values: read(name, 'before', 'processorSeconds') },
-      { name: `${name}: medians, to that`, unit: 'times', values: ratio, target },
+      { name: `${name}: medians, to that`, unit: 'times', values: ratio, target: GOALS[name] },
     ]
   })
   return figures.filter(({ values }) => values.length)

@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process'
-import { mkdtempSync, rmSync, statfsSync } from 'node:fs'
+import { mkdtempSync, rmSync, statfsSync, statSync } from 'node:fs'
 import { cpus } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
@@ -13,8 +13,8 @@ import { actIn, CLUSTER } from './life/act.ts'
 
 /** Traefik is RKE2's default since v1.36. */
 const ONE_SERVER = { 'rke2-config': 'ingress-controller: traefik' }
-/** Without a short ttl, a machine that shuts down keeps its disk, and isn't lost. */
-const THREE_SERVERS = { ...ONE_SERVER, servers: 3, ttl: '4h' }
+/** More would overload two cores. Without a short ttl, a machine that shuts down keeps its disk, and isn't lost. */
+const THREE_SERVERS = { servers: 3, ttl: '4h', hubble: false, 'rke2-config': 'ingress-controller: none' }
 
 export const CASES = {
   empty: { config: ONE_SERVER, actions: ['cluster'] },
@@ -23,6 +23,9 @@ export const CASES = {
   six: { config: THREE_SERVERS, actions: SIX },
 }
 type Case = keyof typeof CASES
+
+/** What the manual of each side says to cache. */
+const CACHED = { now: 'rke2-action/preinstalled', before: 'rke2-action/releases' }
 
 export interface Timing {
   seconds: number
@@ -52,9 +55,11 @@ export async function openBench({ releases, baseline, images, showsLog }: Option
   const bundles = { now: dist, before: baseline && extractBundles(baseline, directory) }
   const release = { 'artifact-url': runner.mirror, 'rke2-version': runner.versions[0] ?? '' }
 
+  const cacheOf = (side: keyof typeof bundles) => join(directory, `cache-${side}`)
+
   async function start(name: Case, side: keyof typeof bundles): Promise<Start> {
     const { config, actions, ...chosen } = CASES[name]
-    const cache = 'keepsCache' in chosen && { XDG_CACHE_HOME: join(directory, `cache-${side}`) }
+    const cache = 'keepsCache' in chosen && { XDG_CACHE_HOME: cacheOf(side) }
     const job = startJob({ ...runner.env, ...cache }, runner.enter, bundles[side])
     const inputs = { cloud: 'local', 'cluster-name': CLUSTER, config: JSON.stringify(config), images }
     try {
@@ -71,6 +76,24 @@ export async function openBench({ releases, baseline, images, showsLog }: Option
 
   return {
     start,
+    /** Fills the cache with one start, and passes it through an archive, as actions/cache does. */
+    async fillCache(side: keyof typeof bundles): Promise<Timing & { gigabytes: number }> {
+      await start('filled', side)
+      const [cache, archive] = [cacheOf(side), join(directory, 'cache.tzst')]
+      execFileSync('tar', [
+        '--posix',
+        '-I',
+        'zstd -T0',
+        '-cf',
+        archive,
+        '-C',
+        cache,
+        '--remove-files',
+        CACHED[side],
+      ])
+      const restored = await time(async () => void execFileSync('tar', ['-xf', archive, '-C', cache]))
+      return { ...restored, gigabytes: statSync(archive).size / 1e9 }
+    },
     async startByHand(): Promise<Timing> {
       const { install, stop } = await prepareByHand(runner, releases)
       return time(install).finally(() => stop().then(() => waitForDisks(runner)))
@@ -82,10 +105,10 @@ export async function openBench({ releases, baseline, images, showsLog }: Option
   }
 }
 
-/** Only the first action gets inputs. */
+/** Only the first action gets settings. */
 async function runSteps(job: Job, actions: string[], inputs: Record<string, string>, showsLog: boolean) {
   for (const [at, action] of actions.entries()) {
-    const step = await job.uses(action, at ? {} : inputs)
+    const step = await job.uses(action, at ? { 'cluster-name': CLUSTER } : inputs)
     if (step.exitCode || /is not ready (after|and)/.test(step.log)) throw new Error(step.log)
     if (showsLog) console.error(step.log)
   }

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { join } from 'node:path'
 import { TerminateInstancesCommand } from '@aws-sdk/client-ec2'
-import { COPIES } from '../src/decisions/recovery/recovery-plan.ts'
+import { COPIES } from '../src/features/recover/recovery-plan.ts'
 import { quote } from '../src/runtime/quote.ts'
 import { ec2, machines, onNode } from '../test/e2e/run-command.ts'
 import { accountOf, type BenchCloud } from './bench-cloud.ts'

@@ -10,7 +10,7 @@ export async function measure(args) {
     args,
     options: { seeds: { ...text, default: '300' }, seed: text, json: { type: 'boolean' } },
   })
-  const { falseAlarms, overlooked } = await loadTypeScript('test/verify/checks/sabotage.ts')
+  const { falseAlarms, overlooked } = await loadTypeScript('test/actions/verify-ha/checks/sabotage.ts')
   const seeds = values.seed
     ? [Number(values.seed)]
     : Array.from({ length: Number(values.seeds) }, (_, at) => at + 1)

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
-import { reportSchema } from '../src/verify/report/report.ts'
-import type { StartedNode, Startup } from '../src/verify/report/startup.ts'
+import { reportSchema } from '../src/actions/verify-ha/report/report.ts'
+import type { StartedNode, Startup } from '../src/actions/verify-ha/report/startup.ts'
 
 export interface Step {
   readonly name: string

@@ -1,4 +1,4 @@
-import type { Finding } from '../src/verify/report/report.ts'
+import type { Finding } from '../src/actions/verify-ha/report/report.ts'
 import { type LiveCluster, withLiveCluster } from './live-cluster.ts'
 import { lastLines } from './measure-action.ts'
 import { deployShop, SHOP_URL } from './shop.ts'

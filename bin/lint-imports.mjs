@@ -1,62 +1,40 @@
 import { readdirSync, readFileSync } from 'node:fs'
-import { basename, dirname, join } from 'node:path'
+import { basename, join } from 'node:path'
+import { directionFaults, featureFaults, targetsOf } from './lint-layers.mjs'
 import { root } from './set-up.mjs'
-
-/** The layers of `src`, the lowest first. A file imports from its own layer and from those before it, also types. */
-const LAYERS = ['runtime', 'decisions', 'platform', 'context', 'phases', 'verify', 'operations', 'entry']
-
-const IMPORT = /(?:from|import\(?) ?'(\.[^']+)'/g
-
-/**
- * The layer of a file of `src`, or undefined if it is in an unknown folder. A feature has folders that are named after the layers.
- * Files directly in a feature are its operation, and an operation's `definition.ts` and `command.ts` are entry points.
- * A migration is in the highest layer that it imports.
- */
-function layerOf(file) {
-  if (/^migrations\/[^/]+$/.test(file)) return highestImportedLayer(file)
-  if (/\/(definition|command)\.ts$/.test(file) || !file.includes('/')) return 'entry'
-  const [first, ...rest] = file.replace(/^features\/[^/]+\//, '').split('/')
-  return rest.length ? LAYERS.find((layer) => layer === first) : 'operations'
-}
-
-function highestImportedLayer(file) {
-  const text = file.endsWith('.ts') ? readFileSync(join(root, 'src', file), 'utf8') : ''
-  const imported = targetsOf(file, text, IMPORT).map(layerOf)
-  return LAYERS.findLast((layer) => imported.includes(layer)) ?? LAYERS[0]
-}
 
 const DOOR = 'context/destroy.ts'
 /** What destroys a user's data, by the file that has it. Besides those files, only the door may name it. */
 const DESTRUCTIVE = {
   'platform/aws/instances.ts': ['terminateInstances', 'TerminateInstancesCommand'],
   'platform/aws/leftovers.ts': ['deleteVolume', 'DeleteVolumeCommand'],
-  'features/machine-images/platform/baked-images.ts': [
+  'features/machine-images/baked-images.ts': [
     'deleteImage',
     'deleteSnapshot',
     'DeregisterImageCommand',
     'DeleteSnapshotCommand',
   ],
-  'features/saves/platform/saves.ts': ['deleteSave', 'deleteImage'],
+  'features/saves/saves.ts': ['deleteSave', 'deleteImage'],
   'platform/aws/s3.ts': ['deleteObject'],
   'platform/aws/cluster-bucket.ts': ['deleteClusterBucket', 'deleteObject'],
   'platform/nodes/scripts.ts': ['removeMember', 'remove-member.py'],
   'platform/nodes/move-expiry.ts': ['moveExpiry', 'move-expiry.sh'],
-  'features/machine-images/platform/bake-scripts.ts': [
+  'features/machine-images/bake-scripts.ts': [
     'importImages',
     'import-images.sh',
     'forgetMachine',
     'forget-machine.sh',
   ],
-  'features/backups/platform/restore-scripts.ts': ['restoreSnapshot', 'restore-snapshot.sh'],
-  'platform/nodes/drain-scripts.ts': ['leaveEtcd', 'leave-etcd.py'],
-  'platform/nodes/recovery-scripts.ts': ['resetMembers', 'dropData', 'reset-members.sh', 'drop-data.sh'],
-  'features/own-machines/platform/machine-scripts.ts': [
+  'features/backups/restore-scripts.ts': ['restoreSnapshot', 'restore-snapshot.sh'],
+  'features/drain/drain-scripts.ts': ['leaveEtcd', 'leave-etcd.py'],
+  'features/recover/recovery-scripts.ts': ['resetMembers', 'dropData', 'reset-members.sh', 'drop-data.sh'],
+  'features/own-machines/machine-scripts.ts': [
     'restoreMachine',
     'restore-machine.sh',
     'uninstall-rke2.sh',
     'remove-cilium.sh',
   ],
-  'features/backups/platform/backup-scripts.ts': [
+  'features/backups/backup-scripts.ts': [
     'installBackup',
     'install-backup.sh',
     'take-backup.py',
@@ -111,8 +89,8 @@ const SET_EXPIRY = [
   'platform/aws/cluster-bucket.ts',
   'platform/aws/deletion-record.ts',
   'decisions/state/tags.ts',
-  'features/machine-images/decisions/baked-image.ts',
-  'context/lease/acquire-lease.ts',
+  'features/machine-images/baked-image.ts',
+  'context/acquire-lease.ts',
   'features/saves/save-cluster.ts',
 ]
 
@@ -137,22 +115,6 @@ export function doorFaults(file, text) {
   )
 }
 
-/** The files of `src` that a file imports in the way that `pattern` matches. */
-const targetsOf = (file, text, pattern) =>
-  [...text.matchAll(pattern)].map(([, path]) => join(dirname(file), path))
-
-/** The imports of a file of `src` that point up, a line for each. */
-export function directionFaults(file, text) {
-  const rank = (one) => LAYERS.indexOf(layerOf(one))
-  if (rank(file) < 0) return [`src/${file} is in none of the layers ${LAYERS.join(', ')}`]
-  return targetsOf(file, text, IMPORT)
-    .filter((target) => rank(target) > rank(file))
-    .map(
-      (target) =>
-        `src/${file} (${layerOf(file)}) imports src/${target} (${layerOf(target)}), which is above it`,
-    )
-}
-
 /** Questions that an interface answers. `askedIn` has the files that choose its implementation. */
 const QUESTIONS = [
   {
@@ -163,7 +125,7 @@ const QUESTIONS = [
       // Without stored settings, the machines tell which kind was chosen.
       /^context\/infer-settings\.ts$|^decisions\/state\/guess-topology\.ts$/,
       // Rules for which settings may be combined name the setting.
-      /^decisions\/settings\/|(\/decisions|^decisions\/balancer)\/[\w-]+-faults\.ts$/,
+      /^decisions\/settings\/|^(features\/[\w-]+|decisions\/balancer)\/[\w-]+-faults\.ts$/,
     ],
     instead: 'MachineSource in src/platform/machines, or MachineLifecycle in src/phases',
   },
@@ -173,7 +135,7 @@ const QUESTIONS = [
       /currentAccount\(\)\.local\b|\blocal\b[^=\n]*\} = currentAccount\(\)|\b(jobFiles\.localCloud\.\w+|useLocalAdvice)\(/,
     // The entry points choose the cloud.
     askedIn: [
-      /^platform\/aws\/cloud\.ts$|^runtime\/advice\.ts$|^features\/local\//,
+      /^platform\/(aws\/cloud|github\/job-cloud)\.ts$|^runtime\/advice\.ts$|^features\/local\//,
       /^entry\/(actions\/run-step|cli\/main)\.ts$/,
     ],
     instead: 'Cloud in src/platform/aws/cloud.ts',
@@ -181,7 +143,7 @@ const QUESTIONS = [
   {
     what: 'which cloud this is, by the style of the log',
     pattern: /\bisLogBrief\(/,
-    askedIn: [/^runtime\/runner-log\.ts$|^verify\/report\/log-report\.ts$/],
+    askedIn: [/^runtime\/runner-log\.ts$|^actions\/verify-ha\/report\/log-report\.ts$/],
     instead: 'Cloud in src/platform/aws/cloud.ts',
   },
 ]
@@ -200,7 +162,7 @@ export const yamlFaults = (file, text) =>
 
 /** A line if a phase sends its reader to the EC2 console, also where the cluster is not on AWS. */
 export const adviceFaults = (file, text) =>
-  file.includes('phases/') &&
+  /^(phases|actions\/(?!verify-ha)|features)/.test(file) &&
   /^(?!.*onAws\().*(EC2 console|get-console-output)/m.test(text.replaceAll('(\n', '('))
     ? [`src/${file} advises the EC2 console on every cloud: use onAws of src/runtime/advice.ts`]
     : []
@@ -212,8 +174,8 @@ export function importFaults() {
   return files.flatMap((file) => {
     const text = readFileSync(join(source, file), 'utf8')
     return file.endsWith('.ts')
-      ? [directionFaults, doorFaults, providerFaults, yamlFaults, adviceFaults].flatMap((faults) =>
-          faults(file, text),
+      ? [directionFaults, featureFaults, doorFaults, providerFaults, yamlFaults, adviceFaults].flatMap(
+          (faults) => faults(file, text),
         )
       : scriptFaults(file, text)
   })

@@ -17,7 +17,7 @@ export async function loadTypeScript(entry) {
       platform: 'node',
       format: 'esm',
       packages: 'external',
-      loader: { '.sh': 'text', '.py': 'text' },
+      loader: { '.sh': 'text', '.py': 'text', '.yml': 'text' },
     })
     return await import(file)
   } finally {

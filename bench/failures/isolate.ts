@@ -1,4 +1,4 @@
-import type { DiagnosisInput } from '../../src/decisions/workloads/problem.ts'
+import type { DiagnosisInput } from '../../src/features/diagnosis/problem.ts'
 
 interface Item {
   kind?: string

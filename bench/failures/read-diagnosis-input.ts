@@ -1,9 +1,9 @@
 // A step of the job: writes what the post step would read to the file in its argument, and keeps the cluster.
 import { writeFileSync } from 'node:fs'
 import { openContext } from '../../src/context/open-context.ts'
-import { enterJobCloud } from '../../src/features/local/platform/job-cloud.ts'
-import { QUERY } from '../../src/operations/frame/explain-failure.ts'
-import { readDiagnosisInput } from '../../src/operations/frame/read-diagnosis-input.ts'
+import { QUERY } from '../../src/features/diagnosis/explain-failure.ts'
+import { readDiagnosisInput } from '../../src/features/diagnosis/read-diagnosis-input.ts'
+import { enterJobCloud } from '../../src/platform/github/job-cloud.ts'
 import { findRecording, readJobClusters } from '../../src/platform/github/job-records.ts'
 import { systemClock } from '../../src/runtime/clock.ts'
 import { fileLog } from '../../src/runtime/file-log.ts'

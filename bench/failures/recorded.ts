@@ -1,6 +1,6 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { brotliCompressSync, brotliDecompressSync, constants } from 'node:zlib'
-import type { DiagnosisInput } from '../../src/decisions/workloads/problem.ts'
+import type { DiagnosisInput } from '../../src/features/diagnosis/problem.ts'
 
 // The cases share most of their text, at distances that gzip can't see.
 const FILE = 'test/fixtures/workloads/recorded.json.br'

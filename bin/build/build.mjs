@@ -9,7 +9,7 @@ import { licenseNotices } from './license-notices.mjs'
 process.chdir(root)
 rmSync('build', { recursive: true, force: true })
 
-const scripts = { '.sh': 'text', '.py': 'text' }
+const scripts = { '.sh': 'text', '.py': 'text', '.yml': 'text' }
 const program = {
   bundle: true,
   platform: 'node',
@@ -60,7 +60,7 @@ const actions = process.argv.includes('--local-cloud-only')
 
 const octokit = build({
   ...cloudProgram,
-  entryPoints: ['src/platform/github/octokit.ts'],
+  entryPoints: ['src/features/report-status/octokit.ts'],
   plugins: [withoutUndici],
   outdir: 'dist/report-status',
 })

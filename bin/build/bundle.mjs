@@ -12,14 +12,14 @@ import { leftOut } from './left-out.mjs'
 
 const ncc = createRequire(import.meta.url).resolve('@vercel/ncc/dist/ncc/cli.js')
 
-const { withoutProse } = await loadTypeScript('src/platform/nodes/lib/link.ts')
+const { withoutProse } = await loadTypeScript('src/platform/nodes/lib/without-comments.ts')
 const asText = (text) => ({ code: `export default ${JSON.stringify(text)}`, map: null })
 
-/** esbuild removes the types. A shell or Python script is imported as text. */
+/** esbuild removes the types. A script or workflow is imported as text. */
 const ourSources = {
   name: 'our-sources',
   async transform(code, id) {
-    if (id.endsWith('.sh')) return asText(code)
+    if (/\.(sh|yml)$/.test(id)) return asText(code)
     // Nodes never get the prose, but every job would download it.
     if (id.endsWith('.py')) return asText(withoutProse(code))
     if (!id.endsWith('.ts')) return null

@@ -9,10 +9,10 @@ import {
   TAGGED,
 } from '../../src/decisions/permissions/permission.ts'
 import { rolePolicy } from '../../src/decisions/permissions/role-policy.ts'
+import { snapshotStatements } from '../../src/decisions/permissions/snapshot-policy.ts'
 import { trustPolicy } from '../../src/decisions/permissions/trust-policy.ts'
 import { volumeStatements } from '../../src/decisions/permissions/volume-policy.ts'
-import { snapshotStatements } from '../../src/features/backups/decisions/snapshot-policy.ts'
-import { imagesBucketStatements } from '../../src/features/container-images/decisions/images-bucket-policy.ts'
+import { imagesBucketStatements } from '../../src/features/container-images/images-bucket-policy.ts'
 import { groupBy } from '../../src/runtime/group-by.ts'
 import { table } from '../../src/runtime/markdown-table.ts'
 import { code } from './readme-tables.ts'

@@ -1,6 +1,6 @@
 import * as z from 'zod'
+import { reportSchema } from '../../src/actions/verify-ha/report/report.ts'
 import { table } from '../../src/runtime/markdown-table.ts'
-import { reportSchema } from '../../src/verify/report/report.ts'
 import { code } from './readme-tables.ts'
 
 type Schema = z.core.JSONSchema.JSONSchema

@@ -1,5 +1,5 @@
 import { stripVTControlCharacters } from 'node:util'
-import { html, type Markup } from '../../src/verify/report/markup.ts'
+import { html, type Markup } from '../../src/actions/verify-ha/report/markup.ts'
 
 /** Written by bin/record-run.mjs. */
 export const RECORDING = 'bin/build/recorded-run.txt'

@@ -1,4 +1,4 @@
-import { START_TABLE, type StartGroup, type StartRow } from '../../src/operations/start/start-table.ts'
+import { START_TABLE, type StartGroup, type StartRow } from '../../src/operations/start-table.ts'
 import { table } from '../../src/runtime/markdown-table.ts'
 
 function toCells(row: StartRow, group?: StartGroup): string[] {

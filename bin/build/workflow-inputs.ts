@@ -1,4 +1,4 @@
-import { RESTART_SECONDS, WRITE_GAP_SECONDS } from '../../src/verify/traffic-inputs.ts'
+import { RESTART_SECONDS, WRITE_GAP_SECONDS } from '../../src/features/drills/traffic-inputs.ts'
 import type { WorkflowInput, WorkflowInputs } from './workflow-yml.ts'
 
 // The inputs of .github/workflows/cluster-*.yml. Callers depend on their types and defaults, also where the

@@ -19,13 +19,13 @@ export const findJobCluster = ({ aws, spec }: Context, env: Env): Partial<JobClu
     ({ name, chain }) => name === spec.clusterName && (!chain || chain.region === aws.region),
   ) ?? {}
 
-/** Stands for a setting with this value, which may be long or secret. */
+/** A hash that identifies a setting and its value, without keeping the value, which may be long or secret. */
 export const hashSetting = ([name, value]: [string, unknown]): string =>
   createHash('sha256')
     .update(JSON.stringify([name, value]))
     .digest('hex')
 
-/** Stands for a setting of this `config` that an input has overridden. */
+/** A hash that records that an input has overridden a setting of this `config`. */
 export const hashOverride = (name: string, given: Given): string =>
   hashSetting([`overridden ${name}`, given['config']])
 
@@ -37,7 +37,7 @@ export const hashSettings = (chosen: KnownSettings, given: Given): string[] => [
 
 /** The cluster doesn't store these, and a later phase needs them. */
 const OF_THE_RUN = ['manifests', 'join', 'images', 'api-access']
-/** As inputs, these are for their own step. */
+/** Given as inputs, these apply to their own step only. From `config`, they are passed on. */
 const OF_EACH_STEP = ['timeout', 'hold-on-failure']
 
 /**

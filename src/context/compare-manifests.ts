@@ -4,9 +4,9 @@ import { immutableFault } from '../decisions/settings/desired-settings.ts'
 import { matchesAddons } from '../decisions/settings/manifests.ts'
 import type { InputError } from '../decisions/settings/settings.ts'
 import { defineScript } from '../platform/nodes/define-script.ts'
+import body from '../platform/nodes/scripts/rke2/addon-checksums.sh'
 import type { Context } from './context.ts'
 import { askServers } from './running-versions.ts'
-import body from './scripts/addon-checksums.sh'
 
 const addonChecksums = defineScript({
   name: 'addon-checksums',
@@ -29,7 +29,7 @@ export async function hasManifests(
   return Object.keys(checksums).length ? matchesAddons(manifests, checksums) : undefined
 }
 
-/** A running cluster can't get other manifests. */
+/** A fault if this run's manifests differ from those of the running cluster, which can't get others. */
 export async function findManifestsFaults(context: Context, record: AppliedRecord): Promise<InputError[]> {
   if (!Object.keys(context.spec.manifests).length || (await hasManifests(context, record)) !== false)
     return []

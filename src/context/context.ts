@@ -1,12 +1,12 @@
 import type { ClusterSpec } from '../decisions/settings/spec.ts'
 import type { ClusterNodes } from '../decisions/state/nodes.ts'
-import type { CopySource } from '../features/saves/decisions/saved-cluster.ts'
 import type { AwsClients } from '../platform/aws/clients.ts'
 import type { Balancer } from '../platform/balancer/balancer.ts'
 import type { Env } from '../platform/github/job-store.ts'
 import type { RunIdentity } from '../platform/github/run-identity.ts'
 import type { NodeRunner } from '../platform/nodes/node-runner.ts'
 import type { Waiter } from '../runtime/wait-for.ts'
+import type { Copy } from './copy.ts'
 import type { SettingChanges } from './resolve-settings.ts'
 
 /** What a run needs to find a cluster, and to keep, report or delete it. */
@@ -24,7 +24,7 @@ export interface Context<Spec extends ClusterRef = ClusterSpec> extends Waiter {
   /** What this run changes in the cluster's settings; `spec` has the result. Undefined for a run without settings. */
   readonly changes?: SettingChanges
   /** The saved cluster that this one is a copy of, until it has started for the first time. */
-  readonly copy?: CopySource | undefined
+  readonly copy?: Copy | undefined
   /** The variables of the job, whose files have what its earlier steps were given. */
   readonly env?: Env
   /** The current run, for tags. */

@@ -6,7 +6,7 @@ import { ownerTags } from './ownership.ts'
 import { fetchServerTokens } from './restore-tokens.ts'
 import { tokenSecret, warnAboutSharedToken } from './token-secret.ts'
 
-/** Stores the token that agents read again if its parameter is missing. */
+/** Recreates the parameter with the agents' token if it is missing. */
 export async function ensureAgentToken(context: Context): Promise<void> {
   const { aws, spec } = context
   const name = names.agentToken(spec.clusterName)

@@ -2,7 +2,6 @@ import { randomBytes } from 'node:crypto'
 import { names } from '../decisions/state/names.ts'
 import type { ClusterNodes } from '../decisions/state/nodes.ts'
 import type { Tags } from '../decisions/state/tags.ts'
-import { beginCopy } from '../features/saves/context/copy-source.ts'
 import { ensureSecret, listParameters, replaceSecret } from '../platform/aws/parameters.ts'
 import { DETAIL } from '../runtime/events.ts'
 import type { Context } from './context.ts'
@@ -13,7 +12,7 @@ import { tokenSecret } from './token-secret.ts'
 /** Stores the cluster's settings, and generates the tokens that servers and agents join with. All of them are kept in Parameter Store only. */
 export async function ensureToken(context: Context, tags: Tags, existing: ClusterNodes): Promise<void> {
   await storeSettings(context)
-  if (context.copy) return beginCopy(context, context.copy, tags)
+  if (context.copy) return context.copy.begin(context, tags)
   // Servers may have a token already. `confirmTokens` asks them, once they respond.
   if (!existing.servers.length) await createTokens(context, tags)
 }

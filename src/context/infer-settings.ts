@@ -19,7 +19,7 @@ import { askServers } from './running-versions.ts'
 
 /**
  * Completes a cluster's settings with what AWS and the nodes show, unless they are stored and there are no hints.
- * @param hints values that count more than those, and less than the stored ones
+ * @param hints values that override the inferred ones, but not the stored ones
  */
 export async function inferSettings(
   context: Context,

@@ -18,8 +18,8 @@ export function locateRefusal(error: unknown, typed: Readonly<Record<string, str
   if (!(config && error instanceof UserError) || error.places.length) return error
   const locate = locatorOf(config, (name) => Boolean(typed[name]?.trim()), env['GITHUB_WORKSPACE'])
   const found = faultsOf(error).flatMap((fault) => {
-    const at = locate(fault)
-    return at ? { ...at, text: `${fault.input}: ${fault.message}` } : []
+    const location = locate(fault)
+    return location ? { ...location, text: `${fault.input}: ${fault.message}` } : []
   })
   if (!found.length) return error
   const withLine = (line: string) => `${line}${found.find(({ text }) => text === line.trim())?.suffix ?? ''}`
@@ -30,7 +30,7 @@ export function locateRefusal(error: unknown, typed: Readonly<Record<string, str
   })
 }
 
-/** An error about a single setting, such as an instance type that AWS lacks, begins with its name. */
+/** The faults of an error. One about a single setting, such as an instance type that AWS lacks, lists none but begins with its name. */
 function faultsOf({ faults, message }: UserError): readonly InputError[] {
   const [, input, rest = ''] = /^([a-z\d-]+): (.*)/.exec(message) ?? []
   return faults.length || !input ? faults : [{ input, message: rest }]
@@ -57,9 +57,9 @@ function locatorOf(
   return (fault) => {
     const path = pathOf(fault, Object.keys(read.value), isTyped)
     if (!(path && source)) return undefined
-    const at = placeInside(source, path, fault.message) ?? source.placeOf(path)
-    if (!at) return { place: undefined, suffix: ` (line ${read.lineOf(path, document)} of config)` }
-    return { place: { ...at, key: path.join('.') }, suffix: ` (${at.file}:${at.line})` }
+    const place = placeInside(source, path, fault.message) ?? source.placeOf(path)
+    if (!place) return { place: undefined, suffix: ` (line ${read.lineOf(path, document)} of config)` }
+    return { place: { ...place, key: path.join('.') }, suffix: ` (${place.file}:${place.line})` }
   }
 }
 

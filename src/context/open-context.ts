@@ -5,10 +5,10 @@ import { currentCloud } from '../platform/aws/cloud.ts'
 import { credentialHint, regionHint } from '../platform/aws/credential-hints.ts'
 import { callerIdentity, instanceOf } from '../platform/aws/identity.ts'
 import { outagesOfRun, TIMEOUT_SECONDS } from '../platform/aws/outages.ts'
-import { findBalancer, findNlb } from '../platform/balancer/find-balancer.ts'
+import { findNlb } from '../platform/balancer/find-balancer.ts'
 import { runIdentity } from '../platform/github/run-identity.ts'
 import { ec2Machines } from '../platform/machines/ec2.ts'
-import { findMachines } from '../platform/machines/find-machines.ts'
+import { findBalancer, findMachines } from '../platform/machines/find-machines.ts'
 import { ssmRunner } from '../platform/nodes/ssm-runner.ts'
 import type { Clock } from '../runtime/clock.ts'
 import type { ActionIo } from '../runtime/define-action.ts'
@@ -21,13 +21,13 @@ export type ContextIo = Pick<ActionIo, 'log' | 'clock' | 'signal' | 'env'>
 
 /** The region of the input `aws-region`, or of the job. @throws UserError when neither is set */
 export function regionOf(input: string | undefined, env: ActionIo['env']): string {
-  const own = currentCloud().region
-  if (own && input && input !== own)
-    throw new UserError(`aws-region: the local cloud has only the region ${own}`, {
+  const localRegion = currentCloud().region
+  if (localRegion && input && input !== localRegion)
+    throw new UserError(`aws-region: the local cloud has only the region ${localRegion}`, {
       code: 'region-unavailable',
       hint: 'Remove aws-region.',
     })
-  const region = input ?? own ?? env['AWS_REGION'] ?? env['AWS_DEFAULT_REGION']
+  const region = input ?? localRegion ?? env['AWS_REGION'] ?? env['AWS_DEFAULT_REGION']
   if (region) return region
   throw new UserError('aws-region: no region is set', { code: 'region-missing', hint: regionHint(env) })
 }

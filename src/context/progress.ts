@@ -21,10 +21,11 @@ export async function readKubeconfig({ aws, spec }: ProgressContext): Promise<st
   return text === LOST ? undefined : text
 }
 
-/** The first server stores the kubeconfig as the last step of its start. */
+/** How far the cluster has come, judged by the kubeconfig, which the first server stores at the end of its start. */
 export async function readProgress({ aws, spec }: ProgressContext): Promise<StartProgress> {
   const text = await readSecret(aws.ssm, names.kubeconfig(spec.clusterName))
-  return text === undefined ? 'new' : text === LOST ? 'replaced' : 'started'
+  if (text === undefined) return 'new'
+  return text === LOST ? 'replaced' : 'started'
 }
 
 export const hasStarted = async (context: ProgressContext): Promise<boolean> =>
@@ -39,9 +40,10 @@ export const lostCluster = ({ spec, changes }: Context): UserError => {
   const { clusterName, backupTo = 's3://BUCKET/FOLDER' } = spec
   const { causes, remedy } = sourceFor(spec).wording.lost()
   const message = `${clusterName} no longer has a server with its data. ${changes?.wasProtected ? 'Its' : 'The cluster has expired, or its'} servers ${causes}`
+  const backups = `${backupTo.replace(/\/$/, '')}/${clusterName}`
   return new UserError(message, {
     code: 'cluster-lost',
-    hint: `${remedy} Go on only if the data is really gone. To restore a backup under this name, run ${creatingStep('cluster', { 'restore-from': `${backupTo.replace(/\/$/, '')}/${clusterName}`, isolate: false })}. To discard the cluster and its volumes and start an empty one, run ${step('teardown', changes?.wasProtected ? { protect: false } : {})} first.`,
+    hint: `${remedy} Go on only if the data is really gone. To restore a backup under this name, run ${creatingStep('cluster', { 'restore-from': backups, isolate: false })}. To discard the cluster and its volumes and start an empty one, run ${step('teardown', changes?.wasProtected ? { protect: false } : {})} first.`,
   })
 }
 

@@ -1,7 +1,6 @@
 import type { KnownSettings } from '../decisions/settings/kept-settings.ts'
 import { settingsError } from '../decisions/settings/settings.ts'
 import { type ClusterSpec, clusterSpec, specOf, validateSettings } from '../decisions/settings/spec.ts'
-import type { Restore } from '../features/backups/decisions/restore-faults.ts'
 import { type Given, NOT_GIVEN } from '../runtime/inputs.ts'
 import type { Log } from '../runtime/log.ts'
 import { inputNoun } from '../runtime/next-step.ts'
@@ -21,8 +20,8 @@ export interface Requested {
   readonly isUnnamed?: boolean
   /** Settings that replace the stored ones as in a new cluster, because no node has started with those. */
   readonly unused?: readonly string[]
-  /** The snapshot that this run restores. */
-  readonly restore?: Restore
+  /** Set if this run restores a snapshot. features/backups has the rest of it. */
+  readonly restore?: { readonly token: string }
   /** What the user gave that describes an invitation to a running cluster, and not the cluster. */
   readonly invitation?: KnownSettings
 }

@@ -1,6 +1,6 @@
-import { isIsolated } from '../decisions/settings/backups.ts'
 import type { KnownSettings } from '../decisions/settings/kept-settings.ts'
 import type { Settings } from '../decisions/settings/settings.ts'
+import { isIsolated } from '../decisions/settings/spec.ts'
 import type { ClusterView } from '../decisions/state/cluster-view.ts'
 import { decideLifetime, type Lifetime } from '../decisions/state/lifetime.ts'
 import type { ClusterNodes } from '../decisions/state/nodes.ts'

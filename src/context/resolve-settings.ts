@@ -16,7 +16,8 @@ import { type ClusterView, hasEverRun } from '../decisions/state/cluster-view.ts
 import { names } from '../decisions/state/names.ts'
 import type { ClusterNodes } from '../decisions/state/nodes.ts'
 import { isObject } from '../decisions/values/yaml-object.ts'
-import { findCopySource } from '../features/saves/context/copy-source.ts'
+import { readSettingsBack } from '../features/backups/read-settings-back.ts'
+import { findCopySource } from '../features/saves/copy-source.ts'
 import { predatesStoredSettings, settingsInTags } from '../migrations/hashed-settings.ts'
 import { optionalClients } from '../platform/aws/call-options.ts'
 import { ignoreErrors } from '../platform/aws/errors.ts'
@@ -30,7 +31,6 @@ import { step } from '../runtime/next-step.ts'
 import { findManifestsFaults } from './compare-manifests.ts'
 import type { Context } from './context.ts'
 import { inferSettings } from './infer-settings.ts'
-import { readSettingsBack } from './lost-settings.ts'
 import { lookUpCluster } from './open-context.ts'
 import { ownerTags } from './ownership.ts'
 import { readProgress, type StartProgress } from './progress.ts'
@@ -44,7 +44,7 @@ import { withSetupDefaults } from './setup-defaults.ts'
 export interface SettingChanges extends Omit<Desired, 'spec' | 'faults'>, LifetimeChange {
   /** What the user gave. */
   readonly chosen: KnownSettings
-  /** Whether the cluster was protected before the run. For advice only: the door for destruction asks AWS again. */
+  /** Whether the cluster was protected before the run. For advice only: destroy.ts asks AWS again. */
   readonly wasProtected: boolean
   /** Names of changed values of Cilium. */
   readonly cilium: readonly string[]
@@ -87,9 +87,9 @@ export async function resolveSettings(
   const { chosen, names: inputs, unused = [] } = requested
   const { own, text, nodes, exists, copy, lost, ...state } = await readStored(context, chosen)
   const { progress, view } = state
-  // A workflow gives all settings in each run, and a person shows that by giving the size.
-  const areLost =
-    lost !== undefined && !lost.readBack && !('servers' in chosen && inputs.includes('server-instance-type'))
+  // A workflow gives all settings in each run. A person signals that they are complete by giving the size.
+  const givesAllSettings = 'servers' in chosen && inputs.includes('server-instance-type')
+  const areLost = lost !== undefined && !lost.readBack && !givesAllSettings
   const isNew = creates && !exists && progress === 'new' && !sourceFor(own.settings).isInvited
   const [running, applied, { stored: found, boundary }] = await Promise.all([
     withRunningVersions(context, nodes, { mayLackQuorum }),
@@ -113,9 +113,10 @@ export async function resolveSettings(
     faults,
     ...changes
   } = lifetime.lifetime === 'unconfirmed' ? desiredSettings(stored, withoutTtl, situation) : asked
+  const isRunning = exists && progress === 'started'
   const refused = [
     ...faults,
-    ...(exists && progress === 'started'
+    ...(isRunning
       ? [
           ...fixedInCilium(stored.settings, desired),
           ...(await findManifestsFaults({ ...context, spec: desired }, readApplied(text))),
@@ -124,7 +125,7 @@ export async function resolveSettings(
   ]
   if (refused.length) throw settingsError(refused)
   const registries = await resolveRegistries({ ...context, copy }, chosen, exists, lost?.readBack?.registries)
-  const lacksRegistries = exists && progress === 'started' && registries.text !== registries.former
+  const lacksRegistries = isRunning && registries.text !== registries.former
   const spec = {
     ...desired,
     registries: registries.text,
@@ -161,7 +162,7 @@ export async function resolveSettings(
   }
 }
 
-/** The registries have a parameter of their own, because nodes read them. */
+/** The registries after and before this run. They have a parameter of their own, because nodes read them. */
 async function resolveRegistries(
   { aws, spec, copy }: Context,
   chosen: KnownSettings,
@@ -217,7 +218,7 @@ async function readStored(context: Context, chosen: KnownSettings) {
   return { own, text, nodes, exists, progress, mayHaveRun, copy, view, lost }
 }
 
-/** A cluster without a stored kubeconfig may not be new: somebody may have deleted that. */
+/** How far the cluster has really come. One without a stored kubeconfig may not be new: somebody may have deleted the parameter. */
 async function findProgress(
   context: Context,
   recorded: StartProgress,
@@ -233,7 +234,7 @@ async function findProgress(
   return { progress: 'started', mayHaveRun: false }
 }
 
-/** If the earlier values are not known, neither is a change. */
+/** A fault for each changed value of Cilium that must stay fixed. Empty if the earlier values are unknown. */
 function fixedInCilium(stored: KnownSettings, { ciliumValues }: ClusterSpec): InputError[] {
   const before = stored['cilium-values']
   const messages = isObject(before) ? fixedValueFaults(before, ciliumValues) : []
@@ -262,7 +263,7 @@ export async function storeSettings(context: Context, text = context.changes?.af
   })
 }
 
-/** From now on `restore-from` is refused, because there is nothing left to resume. */
+/** Records that a restore has finished. From then on `restore-from` is refused, as nothing is left to resume. */
 export async function finishRestore(context: Context): Promise<void> {
   const text = context.changes?.after
   if (text && readApplied(text).isRestoring)

@@ -51,14 +51,10 @@ async function askChannel(url: string, channel: string, retry: RetryOptions): Pr
     try {
       return await followChannel(url, channel, retry)
     } catch (error) {
-      // `lookUp` has retried the other faults that may pass.
-      if (
-        !(
-          error instanceof UserError &&
-          (error.code === 'channel-invalid' || error.cause instanceof UserError)
-        )
-      )
-        throw error
+      // `lookUp` has already retried the other temporary faults.
+      if (!(error instanceof UserError)) throw error
+      const mayBeBadAddress = error.code === 'channel-invalid' || error.cause instanceof UserError
+      if (!mayBeBadAddress) throw error
       retry.log?.(`${error.message}; retrying in ${seconds} s`)
       await systemClock.sleep(seconds * 1000, retry.signal)
     }

@@ -13,7 +13,7 @@ import { tokenSecret } from './token-secret.ts'
  * The tokens that the servers accept. Only this process can decrypt their answers.
  * @param parameter the one that is missing
  * @returns undefined if no server has ever started
- * @throws UserError if that is unknown
+ * @throws UserError if no answer has the token, and a server that may have it doesn't respond
  */
 export async function fetchServerTokens(context: Context, parameter: string) {
   const { publicKey, privateKey } = generateKeyPairSync('rsa', { modulusLength: 2048 })

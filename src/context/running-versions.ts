@@ -4,8 +4,8 @@ import { compareVersions } from '../decisions/values/compare-versions.ts'
 import { reportedVersion } from '../decisions/values/version.ts'
 import { defineScript } from '../platform/nodes/define-script.ts'
 import type { Script } from '../platform/nodes/node-runner.ts'
+import body from '../platform/nodes/scripts/rke2/server-versions.sh'
 import type { Context } from './context.ts'
-import body from './scripts/server-versions.sh'
 
 const answer = z.record(z.string(), reportedVersion)
 

@@ -57,7 +57,7 @@ const HAS_VALUE: Readonly<Record<string, HasValue>> = {
 
 /**
  * The settings of a step after provision-nodes: those of the job's earlier steps, and its own, which win.
- * @returns also the names of those that are in time, and new to the cluster
+ * @returns in `timely`, the names of the settings that are new to the cluster and can still be applied
  * @throws UserError if one comes too late, and the cluster doesn't have it
  */
 export async function settingsOfStep(

@@ -3,7 +3,7 @@ import { UserError } from '../runtime/errors.ts'
 import { step } from '../runtime/next-step.ts'
 import type { Context } from './context.ts'
 
-/** The settings for which `spec` has a default in the place of the cluster's value. Nothing may be taken away on their account. */
+/** The settings whose real value is unknown, so that `spec` has only a default. Nothing may be removed because of such a default. */
 export const unknownSettings = ({ changes }: Context): readonly string[] =>
   changes && !changes.areLost ? unknownIn(parseStored(changes.after).settings) : keptNames
 

@@ -21,7 +21,7 @@ export function originalConfig(config: string, env: Env): string {
 const listConfig = (config: unknown, env: Env): ByInput =>
   typeof config === 'string' && config ? list(originalConfig(config, env), env) : {}
 
-/** `manifests` has been read by then, and the other documents parsed. */
+/** The settings inside the documents. Expects `manifests` as texts by file name, and the others already parsed. */
 function listDocuments(settings: Given): ByInput {
   const { manifests, ...others } = Object.fromEntries(
     Object.entries(settings).filter(([name, value]) => isDocument(name) && value && value !== NOT_GIVEN),
@@ -50,14 +50,14 @@ export function readUserSettings(spec: ClusterSpec, env: Env = {}): UserSetting[
   return Object.values({ ...stored, ...jobFiles.settings(spec.clusterName).tryRead(env)?.byInput }).flat()
 }
 
-/** The same error, or errors. Those that know what they concern list the user's settings for that first. */
+/** The error, with the user's settings that may have caused it first in its hint. One without `concerns` is unchanged. */
 export function pointToSettings(error: unknown, settings: readonly UserSetting[]): unknown {
   if (error instanceof AggregateError && error.errors.length)
     return new AggregateError(failuresOf(error).map((one) => pointToSettings(one, settings)))
   if (!(error instanceof UserError && error.concerns)) return error
   const { code, concerns, hint, message, cause } = error
   const suspects = findSuspects(settings, { concerns, evidence: message, remedy: hint })
-  const brief = `${suspects[0] ? `suspect ${suspects[0].key}: ` : ''}${briefOf(error)}`
+  const brief = suspects[0] ? `suspect ${suspects[0].key}: ${briefOf(error)}` : briefOf(error)
   return new UserError(hideSecretValues(message, settings), {
     ...{ code, cause, hint: withSuspects(hint, suspects), places: placesOf(suspects) },
     brief: hideSecretValues(brief, settings),

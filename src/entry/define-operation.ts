@@ -1,5 +1,5 @@
 import type * as z from 'zod'
-import type { Operation, Plan } from '../operations/frame/operation.ts'
+import type { Operation, Plan } from '../operations/operation.ts'
 import type { ActionDefinition, ActionIo, EndedStep } from '../runtime/define-action.ts'
 import type { Parsed } from '../runtime/inputs.ts'
 import type { Command, CommandCall } from './cli/commands.ts'
@@ -30,17 +30,16 @@ export const defineOperation = <Inputs extends z.ZodObject, Output extends strin
   definition: OperationDefinition<Inputs, Output>,
 ): OperationDefinition<Inputs, Output> => definition
 
-/** Runs an operation in the frame. On a local cloud with a real RKE2, releases come through that cloud's mirror. */
+/** Runs an operation in the frame. */
 export async function runInFrame<Inputs extends Parsed, Planned extends Plan, Output extends string>(
   operation: Operation<Inputs, Planned, Output>,
   inputs: NoInfer<Inputs>,
   io: ActionIo<NoInfer<Output>>,
 ): Promise<Planned> {
-  const { withLocalMirror } = await import('../features/local/context/local-mirror.ts')
-  const { operate } = await import('../operations/frame/operate.ts')
-  return operate(operation, await withLocalMirror(inputs, io), io)
+  const { operate } = await import('../operations/operate.ts')
+  return operate(operation, inputs, io)
 }
 
 /** The post step of an operation that runs in the frame. */
 export const endJob = async (io: ActionIo<string>, step: EndedStep): Promise<void> =>
-  (await import('../operations/frame/end-job.ts')).endJob(io, step)
+  (await import('../operations/end-job.ts')).endJob(io, step)

@@ -1,24 +1,21 @@
-import { accessSettings } from '../decisions/settings/access.ts'
-import { accountSettings } from '../decisions/settings/account.ts'
-import { backupSettings } from '../decisions/settings/backups.ts'
-import { jobStatusInput, lifetimeSettings } from '../decisions/settings/lifetime.ts'
-import { machineSettings } from '../decisions/settings/machines.ts'
-import { networkSettings } from '../decisions/settings/network.ts'
-import { rke2Settings } from '../decisions/settings/rke2.ts'
-import { containerImageSettings } from '../features/container-images/decisions/image-settings.ts'
-import { cloudInput } from '../features/local/decisions/local-settings.ts'
-import { verifyInputs, waitForInput } from '../verify/verify-inputs.ts'
+import { verifyInputs, waitForInput } from '../actions/verify-ha/verify-inputs.ts'
+import { cloudInput } from '../decisions/settings/cloud-input.ts'
+import { settingNames } from '../decisions/settings/inputs.ts'
+import { jobStatusInput } from '../decisions/settings/lifetime.ts'
 import { confirmTtlInput } from './inputs-of.ts'
 
 /** Names of inputs by subject, the most important first: for docs/inputs.md and the help of the command line. */
 export const inputGroups: Readonly<Record<string, readonly string[]>> = {
-  'Cluster and machines': Object.keys({ ...cloudInput, ...machineSettings }),
-  'Your container images': Object.keys(containerImageSettings),
-  'Lifetime and cleanup': Object.keys({ ...lifetimeSettings, ...confirmTtlInput, ...jobStatusInput }),
-  'Access to the API': Object.keys(accessSettings),
+  'Cluster and machines': [...Object.keys(cloudInput), ...settingNames.machines],
+  'Your container images': settingNames.images,
+  'Lifetime and cleanup': [
+    ...settingNames.lifetime,
+    ...Object.keys({ ...confirmTtlInput, ...jobStatusInput }),
+  ],
+  'Access to the API': settingNames.access,
   Verification: Object.keys({ ...waitForInput, ...verifyInputs }),
-  Network: Object.keys(networkSettings),
-  'AWS account': Object.keys(accountSettings),
-  'RKE2 and Cilium': Object.keys(rke2Settings),
-  'Backup and restore': Object.keys(backupSettings),
+  Network: settingNames.network,
+  'AWS account': settingNames.account,
+  'RKE2 and Cilium': settingNames.rke2,
+  'Backup and restore': settingNames.backups,
 }

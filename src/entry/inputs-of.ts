@@ -1,4 +1,5 @@
 import * as z from 'zod'
+import { measurementFaults, verifyFaults } from '../actions/verify-ha/verify-inputs.ts'
 import type { InputError } from '../decisions/settings/settings.ts'
 import { setupFaults } from '../decisions/settings/setup-faults.ts'
 import { validateSettings } from '../decisions/settings/spec.ts'
@@ -7,8 +8,6 @@ import { flag } from '../decisions/values/values.ts'
 import { selectionFaults } from '../platform/machines/selection.ts'
 import { type InputRules, inputRules } from '../runtime/inputs.ts'
 import { isJobFile, textOrFile } from '../runtime/read-text-file.ts'
-import { trafficFaults } from '../verify/traffic-inputs.ts'
-import { hasDrills, verifyFaults } from '../verify/verify-inputs.ts'
 
 export const dryRunInput = flag.prefault('false').meta({ shortHelp: 10 })
 
@@ -43,7 +42,7 @@ export function inputsOf<Shape extends z.ZodRawShape>(
     }),
     ...confirmFaults(value),
     ...verifyFaults(value),
-    ...trafficFaults(value, measuresChange || hasDrills(value)),
+    ...measurementFaults(value, { measuresChange }),
     ...selectionFaults(value, new Set(invalid)),
   ]
   const schema = z.object(shape)

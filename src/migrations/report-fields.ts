@@ -1,4 +1,4 @@
-import type { Finding, Report } from '../verify/report/report.ts'
+import type { Finding, Report } from '../actions/verify-ha/report/report.ts'
 
 const SKIP_REASONS = new Map<string, Finding['skipReason']>([
   ['not chosen', 'not-chosen'],

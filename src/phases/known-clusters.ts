@@ -1,3 +1,6 @@
+import { tryFindAll } from '../actions/teardown/find-resources.ts'
+import { machines } from '../actions/teardown/machines.ts'
+import { securityGroups } from '../actions/teardown/network.ts'
 import type { Context } from '../context/context.ts'
 import { lostCluster } from '../context/progress.ts'
 import { clustersIn } from '../decisions/state/expiry.ts'
@@ -10,11 +13,8 @@ import type { RegionScan } from '../platform/aws/region-scan.ts'
 import { sources, surveyCluster } from '../platform/aws/survey.ts'
 import { UserError } from '../runtime/errors.ts'
 import { creatingStep, step } from '../runtime/next-step.ts'
-import { tryFindAll } from './leftovers/find-resources.ts'
-import { machines } from './leftovers/machines.ts'
-import { securityGroups } from './leftovers/network.ts'
 
-/** A message that there is no cluster with this name, with the existing ones. With a typo or the wrong region, a teardown would otherwise look successful. */
+/** Says that no cluster has this name, and lists the existing ones: otherwise a teardown with a typo or the wrong region would look successful. */
 export async function describeMissingCluster(
   aws: AwsClients,
   cluster: string,
@@ -30,10 +30,12 @@ export async function describeMissingCluster(
   const names = clustersOf([...found.flatMap(({ resources }) => resources), ...invitations])
   if (clustersOf(invitations).includes(cluster))
     return `${cluster} has an invitation, but no nodes: its machines have not been set up yet, were deregistered, or this role may not list them (policies/own-machines.json). When they have joined, run ${creatingStep('cluster')}. Machines that join again keep their data.`
+  const orExpired = view.isProtected ? '' : ', or shut down when the cluster expired'
   if (view.exists)
-    return `${cluster} has resources in ${aws.region}, but no machines. They were never launched, have lost the tag ${tagKeys.cluster}, or were deleted or deregistered${view.isProtected ? '' : ', or shut down when the cluster expired'}. If they still exist, restore that tag, or invite your own machines again. Otherwise you can restore its backups under the same name. To delete what remains, with its volumes, run ${step('teardown', view.isProtected ? { protect: false } : {})}.`
+    return `${cluster} has resources in ${aws.region}, but no machines. They were never launched, have lost the tag ${tagKeys.cluster}, or were deleted or deregistered${orExpired}. If they still exist, restore that tag, or invite your own machines again. Otherwise you can restore its backups under the same name. To delete what remains, with its volumes, run ${step('teardown', view.isProtected ? { protect: false } : {})}.`
   const others = names.length ? `Existing clusters: ${names.join(', ')}.` : 'The region has no clusters.'
-  return `no cluster ${cluster} was found in ${aws.region}${didYouMean(cluster, names) || '.'} ${failedSearches.length && !names.length ? 'Existing clusters could not be listed.' : others} Check aws-region too, and the account of your credentials.`
+  const listing = failedSearches.length && !names.length ? 'Existing clusters could not be listed.' : others
+  return `no cluster ${cluster} was found in ${aws.region}${didYouMean(cluster, names) || '.'} ${listing} Check aws-region too, and the account of your credentials.`
 }
 
 /** @throws UserError that lists the existing clusters when this one has no machines */
@@ -42,7 +44,7 @@ export async function assertClusterExists({ aws, spec, nodes }: Pick<Context, 'a
     throw new UserError(await describeMissingCluster(aws, spec.clusterName), { code: 'cluster-missing' })
 }
 
-// EC2 is eventually consistent, and the error's advice deletes data.
+// EC2 is eventually consistent. Read again before calling a cluster lost, as the advice for that deletes data.
 const REREAD_SECONDS = [1, 2, 4]
 
 /** The machines of a cluster. @throws UserError if it had started, and has no server left */

@@ -1,8 +1,9 @@
+import { ec2Lifecycle } from '../actions/provision-nodes/ec2-lifecycle.ts'
 import type { Context } from '../context/context.ts'
 import type { Permit } from '../context/destroy.ts'
+import type { Permitted, TeardownContext } from '../context/teardown-context.ts'
 import { type ClusterNode, isOwnMachine } from '../decisions/state/nodes.ts'
-import { ownLifecycle } from '../features/own-machines/phases/provision-own.ts'
-import { ec2Lifecycle } from './provision/ec2-lifecycle.ts'
+import { ownLifecycle } from '../features/own-machines/provision-own.ts'
 
 /** How machines enter and leave a cluster: the part of a `MachineSource` that needs phases. A check is missing if it would always pass. */
 export interface MachineLifecycle {
@@ -21,7 +22,14 @@ export interface MachineLifecycle {
   hasReturningServer?(context: Context): Promise<boolean>
   /** @throws UserError if `plan` can't predict what `provision` does */
   assertPlannable?(): void
+  /** Gives a cluster's machines back to their owner, before the rest is deleted. @throws UserError if one is offline, or not clean */
+  handBack?(context: Permitted): Promise<void>
+  /** Logs what `handBack` would do. */
+  planHandBack?(context: TeardownContext): Promise<void>
 }
+
+/** A deletion reads no settings, so it asks each kind of machines. */
+export const LIFECYCLES: readonly MachineLifecycle[] = [ec2Lifecycle, ownLifecycle]
 
 export const lifecycleOf = (node: ClusterNode) => (isOwnMachine(node) ? ownLifecycle : ec2Lifecycle)
 

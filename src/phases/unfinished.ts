@@ -11,7 +11,7 @@ interface State {
   readonly requested: Requested
 }
 
-/** Work that a run has begun and not finished. Each mark lives with the thing that it describes. */
+/** Work that a run has begun and not finished. Each mark is stored on the resource that it describes. */
 interface UnfinishedMark {
   /** What is unfinished; falsy if nothing is. */
   find(state: State): string | false | undefined
@@ -86,7 +86,9 @@ export async function checkUnfinished(
     const { find, finishWith } = MARKS[kind]
     const what = find({ context, nodes: [...servers, ...agents], requested })
     if (!what || finishes.includes(kind)) continue
-    const finish = `To finish, run ${kind === 'restore' ? creatingStep(finishWith, { 'restore-from': restoreFrom }) : step(finishWith)}`
+    const command =
+      kind === 'restore' ? creatingStep(finishWith, { 'restore-from': restoreFrom }) : step(finishWith)
+    const finish = `To finish, run ${command}`
     if (!tolerates.includes(kind))
       throw new UserError(`${clusterName}: ${what}`, {
         code: 'unfinished-work',

@@ -18,7 +18,7 @@ export interface ActionIo<Output extends string = never> {
   state: { save(name: string, value: string): void; get(name: string): string }
   /** Appends Markdown to the job summary. */
   summary(markdown: string): Promise<void>
-  /** Whether a post step follows: until then the cluster and the connection to it are this run's. */
+  /** Whether a post step follows. If so, this run keeps the cluster and the connection to it until then. */
   hasPostStep: boolean
   /** Whether that post step runs in this process, as on the command line: then background processes end with it. */
   isWholeJob?: boolean
@@ -28,7 +28,7 @@ export interface ActionIo<Output extends string = never> {
   tempDirectory: string
 }
 
-/** The main step, for its post step. */
+/** What a post step knows about how its main step ended. */
 export interface EndedStep {
   /** False when the step was cancelled or killed: it neither succeeded nor failed. */
   readonly ended: boolean
@@ -38,9 +38,11 @@ export interface EndedStep {
 
 /**
  * What a missing `cluster-name` means in a GitHub job. Elsewhere it is an error.
- * - `create`: a new cluster, which goes with the job. `plan`: a name as for such a cluster.
- * - `unnamed`: the job's only cluster, if that was created without a name. `any`: also if it has one, for what only reads.
- * - `refuse`: an error.
+ * - `create`: generate a name for a new cluster, which is deleted when the job ends.
+ * - `plan`: generate a name in the same way, but create nothing.
+ * - `unnamed`: use the job's only cluster, provided that it was created without a name.
+ * - `any`: use the job's only cluster, even if it was given a name. For actions that only read.
+ * - `refuse`: fail.
  */
 export type WithoutName = 'create' | 'plan' | 'unnamed' | 'any' | 'refuse'
 
@@ -58,7 +60,7 @@ export interface ActionDefinition<Inputs extends z.ZodObject = z.ZodObject, Outp
   /** Default `unnamed`. */
   withoutName?: WithoutName
   outputs: Readonly<Record<Output, string>>
-  /** Set if the log is that of the user's command, whose silence is not ours to break. */
+  /** Set if the log shows the output of the user's command. No progress lines are added while it is silent. */
   showsCommand?: true
   /** The step itself. Whatever it throws, an Error or not, fails the step. */
   run(inputs: Parsed<z.output<Inputs>>, io: ActionIo<NoInfer<Output>>): Promise<unknown>

@@ -29,6 +29,8 @@ export async function withProgress<Io extends { log: Log; clock: Clock }, T>(
     // A detail comes from work beside the wait.
     if (entry.event?.type !== 'detail') waits.delete(entry.phase)
     if (entry.event?.type === 'waiting') waits.set(entry.phase, entry)
+    // A wait outside the phases has no line of its own that ends it.
+    else if (entry.event?.type !== 'detail') waits.delete('')
     print(entry)
   }
   const ended = new AbortController()

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, test } from '@jest/globals'
 import { criticalPath, modelOf } from '../../bench/time-model.ts'
-import { SAMPLE } from '../verify/report/sample.ts'
+import { SAMPLE } from '../actions/verify-ha/report/sample.ts'
 
 const file = join(tmpdir(), `time-model-${process.pid}.json`)
 afterAll(() => rmSync(file, { force: true }))

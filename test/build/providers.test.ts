@@ -9,10 +9,10 @@ test.each([
   "node.instanceType === 'own'",
   "instanceId.startsWith('mi-')",
 ])('only the choice of a source and the rules for settings may have %j', (text) => {
-  for (const file of ['phases/tidy.ts', 'decisions/price/tidy.ts', 'features/own-machines/phases/tidy.ts'])
+  for (const file of ['phases/tidy.ts', 'decisions/price/tidy.ts', 'features/own-machines/tidy.ts'])
     expect(providerFaults(file, text)).toEqual([expect.stringContaining('MachineSource')])
   expect(providerFaults('platform/machines/find-machines.ts', text)).toEqual([])
-  expect(providerFaults('features/backups/decisions/backup-faults.ts', text)).toEqual([])
+  expect(providerFaults('features/backups/backup-faults.ts', text)).toEqual([])
 })
 
 test.each(['currentAccount().local?.region', 'const { endpoint, local } = currentAccount()'])(

@@ -1,4 +1,6 @@
 import { expect, test } from '@jest/globals'
+import { provisionNodes } from '../../src/actions/provision-nodes/provision-nodes.ts'
+import { takeOver } from '../../src/actions/teardown/cluster-owner.ts'
 import {
   deleteImageArchives,
   deleteOrphan,
@@ -12,8 +14,6 @@ import {
   permitSnapshot,
   reasonToRemove,
 } from '../../src/context/destroy.ts'
-import { takeOver } from '../../src/phases/leftovers/cluster-owner.ts'
-import { provisionNodes } from '../../src/phases/provision-nodes.ts'
 import { moveExpiry } from '../../src/platform/nodes/move-expiry.ts'
 import { fakeCluster } from '../simulator/fake-cluster.ts'
 

@@ -1,5 +1,6 @@
 import { expect, test } from '@jest/globals'
 import { AwsFault } from '../../local-cloud/src/simulated-aws/wire/service.ts'
+import { provisionNodes } from '../../src/actions/provision-nodes/provision-nodes.ts'
 import {
   ClusterKeptError,
   permitDeletion,
@@ -8,8 +9,7 @@ import {
   permitRemoval,
   reasonToRemove,
 } from '../../src/context/destroy.ts'
-import { provisionNodes } from '../../src/phases/provision-nodes.ts'
-import { removeNode } from '../../src/phases/remove-node.ts'
+import { removeNode } from '../../src/features/scale/remove-node.ts'
 import { reason, SMALLER } from '../phases/removal.ts'
 import { fakeCluster } from '../simulator/fake-cluster.ts'
 

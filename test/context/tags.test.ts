@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals'
 import { ownership } from '../../src/context/ownership.ts'
 import { runPhases } from '../../src/context/phase.ts'
-import { clusterPhases } from '../../src/operations/start/run-start.ts'
+import { clusterPhases } from '../../src/operations/run-start.ts'
 import { fakeCluster } from '../simulator/fake-cluster.ts'
 
 test('user tags are on every created resource, also by later steps', async () => {

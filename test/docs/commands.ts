@@ -19,7 +19,7 @@ const SWITCHES = ['--json', '--plain', '--help', '--version']
 const ANYTHING = 'x1'
 
 /** For examples that read a report. */
-const REPORT = join(root, 'test/verify/report/sample-report.json')
+const REPORT = join(root, 'test/actions/verify-ha/report/sample-report.json')
 
 /** Splits a simple command into words, like a shell. */
 const wordsOf = (line: string): string[] =>

@@ -4,10 +4,13 @@ import { parse, parseAllDocuments } from 'yaml'
 import * as z from 'zod'
 import { STABLE } from '../../local-cloud/src/host/releases/known-releases.ts'
 import { faultSettings } from '../../local-cloud/src/simulated-aws/fault-options.ts'
+import {
+  assertCiliumStarts,
+  assertSettingsKnown,
+} from '../../src/actions/provision-nodes/validate-for-version.ts'
+import { reportSchema } from '../../src/actions/verify-ha/report/report.ts'
 import { clusterSpec, validateSettings } from '../../src/decisions/settings/spec.ts'
-import { assertCiliumStarts, assertSettingsKnown } from '../../src/phases/choose/validate-for-version.ts'
 import { createLog } from '../../src/runtime/log.ts'
-import { reportSchema } from '../../src/verify/report/report.ts'
 import { OURS, root } from '../workflows/repositories.ts'
 import { shellFaults } from './commands.ts'
 

@@ -4,7 +4,7 @@ import { transformSync } from 'esbuild'
 import { root } from '../workflows/repositories.ts'
 
 /** The paths of the examples in CONTRIBUTING.md: a new check, its test, and an operation. */
-const FOLDERS = ['src/verify/checks', 'test/verify/checks', 'src/operations/count']
+const FOLDERS = ['src/actions/verify-ha/checks', 'test/actions/verify-ha/checks', 'src/features/count']
 
 const IMPORT = /^import \{ (.*) \} from '(\.[^']+)'$/gm
 

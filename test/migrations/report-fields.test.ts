@@ -3,9 +3,9 @@ import { tmpdir } from 'node:os'
 import { basename, join } from 'node:path'
 import { gunzipSync } from 'node:zlib'
 import { afterAll, expect, test } from '@jest/globals'
+import { reportHtml } from '../../src/actions/verify-ha/report/html.ts'
+import { reportFile } from '../../src/actions/verify-ha/report/report-file.ts'
 import { withCurrentFields } from '../../src/migrations/report-fields.ts'
-import { reportHtml } from '../../src/verify/report/html.ts'
-import { reportFile } from '../../src/verify/report/report-file.ts'
 
 const directory = mkdtempSync(join(tmpdir(), 'reports-'))
 afterAll(() => rmSync(directory, { recursive: true }))

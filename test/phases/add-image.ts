@@ -1,6 +1,6 @@
 import { type OwnImage, snapshotOf } from '../../local-cloud/src/simulated-aws/world/image.ts'
 import { imageById, type World } from '../../local-cloud/src/simulated-aws/world/world.ts'
-import { bakedImageTags } from '../../src/features/machine-images/decisions/baked-image.ts'
+import { bakedImageTags } from '../../src/features/machine-images/baked-image.ts'
 
 const UBUNTU = 'ami-0a1b2c3d4e5f60001'
 

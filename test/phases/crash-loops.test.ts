@@ -1,9 +1,9 @@
 import { expect, test } from '@jest/globals'
+import { bootstrapFirstServer } from '../../src/actions/bootstrap-first-server/bootstrap-first-server.ts'
+import { installCilium } from '../../src/actions/install-cilium/install-cilium.ts'
+import { provisionNodes } from '../../src/actions/provision-nodes/provision-nodes.ts'
 import { runPhases } from '../../src/context/phase.ts'
-import { awaitSystemPods } from '../../src/operations/start/await-system.ts'
-import { bootstrapFirstServer } from '../../src/phases/bootstrap-first-server.ts'
-import { installCilium } from '../../src/phases/install-cilium.ts'
-import { provisionNodes } from '../../src/phases/provision-nodes.ts'
+import { awaitSystemPods } from '../../src/operations/await-system.ts'
 import { aTrouble, withTroubles } from '../decisions/failures/a-trouble.ts'
 import { fakeCluster } from '../simulator/fake-cluster.ts'
 

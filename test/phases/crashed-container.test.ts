@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals'
+import { bootstrapFirstServer } from '../../src/actions/bootstrap-first-server/bootstrap-first-server.ts'
+import { provisionNodes } from '../../src/actions/provision-nodes/provision-nodes.ts'
 import { runPhases } from '../../src/context/phase.ts'
-import { bootstrapFirstServer } from '../../src/phases/bootstrap-first-server.ts'
-import { provisionNodes } from '../../src/phases/provision-nodes.ts'
 import { fakeCluster } from '../simulator/fake-cluster.ts'
 
 const CRASH = 'kube-apiserver has crashed 4 times: Error: unknown flag: --nonsense'

@@ -1,8 +1,8 @@
 import { expect, test } from '@jest/globals'
 import type { World } from '../../local-cloud/src/simulated-aws/world/world.ts'
+import { provisionNodes } from '../../src/actions/provision-nodes/provision-nodes.ts'
 import { runPhases } from '../../src/context/phase.ts'
-import { planCluster } from '../../src/operations/plan/plan-cluster.ts'
-import { provisionNodes } from '../../src/phases/provision-nodes.ts'
+import { planCluster } from '../../src/features/plan/plan-cluster.ts'
 import { fakeCluster } from '../simulator/fake-cluster.ts'
 import { tearDown } from './removal.ts'
 

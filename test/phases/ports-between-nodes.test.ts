@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals'
+import { provisionNodes } from '../../src/actions/provision-nodes/provision-nodes.ts'
 import { runPhases } from '../../src/context/phase.ts'
-import { provisionNodes } from '../../src/phases/provision-nodes.ts'
 import { fakeCluster } from '../simulator/fake-cluster.ts'
 
 test('ports between nodes are opened in their security group, on a second run too', async () => {

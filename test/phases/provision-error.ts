@@ -1,6 +1,6 @@
+import { provisionNodes } from '../../src/actions/provision-nodes/provision-nodes.ts'
 import type { Context } from '../../src/context/context.ts'
 import { runPhases } from '../../src/context/phase.ts'
-import { provisionNodes } from '../../src/phases/provision-nodes.ts'
 
 /** The error that provisioning fails with. */
 export const provisionError = (context: Context) =>

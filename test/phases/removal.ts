@@ -1,5 +1,5 @@
+import { teardown } from '../../src/actions/teardown/teardown.ts'
 import type { Context } from '../../src/context/context.ts'
-import { teardown } from '../../src/phases/teardown.ts'
 
 /** The reason of a teardown that the user has asked for. */
 export const reason = { because: 'named', by: 'cluster-name' } as const

@@ -1,10 +1,10 @@
 import { expect, test } from '@jest/globals'
+import { provisionNodes } from '../../src/actions/provision-nodes/provision-nodes.ts'
 import { runPhases } from '../../src/context/phase.ts'
 import { withStoredSettings } from '../../src/context/resolve-settings.ts'
-import { planCluster } from '../../src/operations/plan/plan-cluster.ts'
-import { headlineOf } from '../../src/operations/plan/plan-markdown.ts'
-import { clusterPhases } from '../../src/operations/start/run-start.ts'
-import { provisionNodes } from '../../src/phases/provision-nodes.ts'
+import { planCluster } from '../../src/features/plan/plan-cluster.ts'
+import { headlineOf } from '../../src/features/plan/plan-markdown.ts'
+import { clusterPhases } from '../../src/operations/run-start.ts'
 import { fakeCluster } from '../simulator/fake-cluster.ts'
 
 const HOUR = 3600

@@ -35,7 +35,7 @@ export async function resolve(specifier, context, next) {
 }
 
 export async function load(url, context, next) {
-  const [, extension] = /^file:[^?]*\.(ts|sh|py)(\?|$)/.exec(url) ?? []
+  const [, extension] = /^file:[^?]*\.(ts|sh|py|yml)(\?|$)/.exec(url) ?? []
   if (!extension) return next(url, context)
   const path = fileURLToPath(url)
   const text = readFileSync(path, 'utf8')

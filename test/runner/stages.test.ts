@@ -1,4 +1,6 @@
+import { readdirSync } from 'node:fs'
 import { expect, test } from '@jest/globals'
+import { globsToMatcher } from 'jest-util'
 import { isInstalled } from '../../bin/set-up.mjs'
 import { PARTS, partsOf, roundsOf } from '../../bin/stages.mjs'
 import config from '../../jest.config.mjs'
@@ -23,6 +25,16 @@ test('the gate runs every project of Jest but peers, vm and systemd', () => {
   const run = partsOf(['quick', 'slow']).flatMap((name) => PARTS[name].projects ?? [])
   const all = config.projects.map(({ displayName }) => displayName)
   expect(all.filter((name) => !run.includes(name))).toEqual(['peers', 'vm', 'systemd'])
+})
+
+test('every test file belongs to a project of Jest', () => {
+  const matchers = config.projects.map(({ testMatch }) =>
+    globsToMatcher(testMatch.map((glob) => glob.replace('<rootDir>/', ''))),
+  )
+  const files = ['test', 'local-cloud/test']
+    .flatMap((root) => readdirSync(root, { recursive: true }).map((file) => `${root}/${file}`))
+    .filter((file) => file.endsWith('.test.ts'))
+  expect(files.filter((file) => !matchers.some((matches) => matches(file)))).toEqual([])
 })
 
 test('downloads come first, and large clusters run alone', () => {

@@ -36,3 +36,21 @@ test('the wait of a phase that has ended is not repeated', async () => {
   })
   expect(lines.at(-1)).toBe('25.0s … the run: still running (for 25 s)')
 })
+
+test('a wait that came before the phases is not repeated after them', async () => {
+  const lines = await briefLogOf(async (log, sleep) => {
+    log.waiting('writes to the API', '5 so far')
+    log.scoped('agents').info('done', { type: 'phase', state: 'done', seconds: 0 })
+    await sleep(30)
+  })
+  expect(lines.at(-1)).toBe('25.0s … the run: still running (for 25 s)')
+})
+
+test('a wait outside the phases is not repeated once a phase has gone on', async () => {
+  const lines = await briefLogOf(async (log, sleep) => {
+    log.waiting('writes to the API', '8 so far')
+    log.scoped('upgrade').info('shop-server-3: restarting')
+    await sleep(30)
+  })
+  expect(lines.at(-1)).toMatch(/… upgrade: still running \(for 25 s\)$/)
+})

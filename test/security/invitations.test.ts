@@ -2,7 +2,7 @@ import { expect, test } from '@jest/globals'
 import { decide, policySchema } from '../../local-cloud/src/simulated-aws/world/policy.ts'
 import { permissions } from '../../src/decisions/permissions/all-permissions.ts'
 import { rolePolicy } from '../../src/decisions/permissions/role-policy.ts'
-import { mainPermissions, managedPolicies } from '../../src/decisions/setup/grants.ts'
+import { mainPermissions, managedPolicies } from '../../src/features/setup/grants.ts'
 
 const IN = 'eu-west-1:123456789012'
 const keys = {

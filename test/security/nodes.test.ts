@@ -3,7 +3,7 @@ import { authorizeAction } from '../../local-cloud/src/simulated-aws/services/au
 import { issueKey } from '../../local-cloud/src/simulated-aws/world/issued-key.ts'
 import type { World } from '../../local-cloud/src/simulated-aws/world/world.ts'
 import { runPhases } from '../../src/context/phase.ts'
-import { inviteWith } from '../../src/features/own-machines/phases/invite-machines.ts'
+import { inviteWith } from '../../src/features/own-machines/invite-machines.ts'
 import { ONE, start } from '../operations/running.ts'
 import { refusalOf } from '../simulator/account/node-role.ts'
 import { fakeCluster } from '../simulator/fake-cluster.ts'

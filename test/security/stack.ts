@@ -1,7 +1,7 @@
 import { openSession } from '../../local-cloud/src/simulated-aws/world/role-session.ts'
 import type { World } from '../../local-cloud/src/simulated-aws/world/world.ts'
-import { setupNames } from '../../src/decisions/setup/repository.ts'
-import { setupTemplate } from '../../src/decisions/setup/template.ts'
+import { setupNames } from '../../src/decisions/permissions/repository.ts'
+import { setupTemplate } from '../../src/features/setup/template.ts'
 
 export const SHOP = { path: 'acme/shop' }
 export const { mainRole: MAIN, pullRequestRole: PULL_REQUEST } = setupNames(SHOP)
@@ -62,7 +62,7 @@ export function resolveStack(
 
 export type CallIam = (operation: string, input: object) => Promise<unknown>
 
-/** The local cloud has no OIDC, so there the account assumes the roles. test/decisions/setup has the tests of their trust policies. */
+/** The local cloud has no OIDC, so there the account assumes the roles. test/features/setup has the tests of their trust policies. */
 const trustOf = (account: string) =>
   JSON.stringify({ Statement: { Effect: 'Allow', Action: 'sts:AssumeRole', Principal: { AWS: account } } })
 

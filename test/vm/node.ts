@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process'
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { unitFile } from '../../local-cloud/src/simulated-rke2/artifacts/systemd-units.ts'
-import { installBackup } from '../../src/features/backups/platform/backup-scripts.ts'
+import { installBackup } from '../../src/features/backups/backup-scripts.ts'
 import { commandLine } from '../../src/platform/nodes/script.ts'
 import { type Guest, INTERNET } from './guest.ts'
 

@@ -294,7 +294,7 @@ function fileFindings({ files, programFiles }: Release, known: Known): Finding[]
         effect: 'differs',
         why: 'stays on own machines after a teardown',
       },
-      fix: 'src/features/own-machines/platform/scripts/uninstall-rke2.sh, then PROGRAM_FILES in bin/build/upstream/known-release.ts',
+      fix: 'src/features/own-machines/scripts/uninstall-rke2.sh, then PROGRAM_FILES in bin/build/upstream/known-release.ts',
     }),
   ]
 }

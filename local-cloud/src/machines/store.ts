@@ -15,8 +15,8 @@ import prepareScript from './scripts/prepare-host.sh'
 import userDataScript from './scripts/run-user-data.sh'
 import runcScript from './scripts/runc.sh'
 import shimScript from './scripts/shim.sh'
-import skipWaitsScript from './scripts/skip-waits.py'
 import translateScript from './scripts/translate-addresses.sh'
+import { installSkipWaits } from './skip-waits.ts'
 import { networkdUnit, userDataUnit } from './system-units.ts'
 
 /** Programs of the host that every machine gets. Paths on the host; empty when not available. */
@@ -77,7 +77,7 @@ export async function prepareStore(store: Store, programs: Programs, settings: o
   await writeScript(path('programs/run-user-data.sh'), userDataScript)
   await writeScript(path('programs/shim.sh'), shimScript)
   await writeScript(path('programs/runc.sh'), runcScript)
-  await writeFile(path('programs/skip-waits.py'), skipWaitsScript)
+  await installSkipWaits(path('programs/skip-waits'))
   await installAgent(store.path, programs.agent)
   await writeFile(path('usr/lib/systemd/system/cloud-final.service'), userDataUnit)
   await writeFile(path('usr/lib/systemd/system/systemd-networkd.service'), networkdUnit)

@@ -1,6 +1,6 @@
 import { harmlessTags } from '../permissions/node-tags.ts'
 import { type ArnScope, allow } from '../permissions/permission.ts'
-import type { SimulatedRequest } from '../permissions/simulation.ts'
+import type { SimulatedRequest } from '../permissions/simulated-request.ts'
 import { kubernetesTag } from '../state/tags.ts'
 
 const ELB = 'elasticloadbalancing'

@@ -3,9 +3,8 @@ import { compact } from '../../runtime/compact.ts'
 import { withoutControlCharacters } from '../../runtime/printable-text.ts'
 import { shellWord } from '../../runtime/quote.ts'
 import type { ClusterSpec } from '../settings/spec.ts'
-import { schedulingReasons } from '../workloads/scheduling-advice.ts'
 import { isCertain, isTimeout, mayPass } from './crash-loop.ts'
-import { isPullRefused } from './image-pulls.ts'
+import { isPullRefused, schedulingReasons } from './pod-reasons.ts'
 import type { Concern } from './user-settings.ts'
 
 const text = z.string().transform(withoutControlCharacters)

@@ -1,6 +1,6 @@
 import { step } from '../../runtime/next-step.ts'
 import { pluralize } from '../../runtime/pluralize.ts'
-import { PULL_REQUEST_PREFIX } from '../setup/repository.ts'
+import { PULL_REQUEST_PREFIX } from '../permissions/repository.ts'
 import type { ClusterView } from '../state/cluster-view.ts'
 import { endOf, neverExpires, UNLIMITED } from '../state/expiry.ts'
 import { latestTime, timeTag } from '../state/tags.ts'

@@ -132,8 +132,9 @@ function errorWithoutReadyServer(states: readonly ServerState[], stopped: readon
 
 function errorWithDeadVoters(dead: readonly ClusterNode[], joining: readonly ClusterNode[]): JoinPlan {
   const names = (nodes: readonly ClusterNode[]) => nodes.map((node) => node.name).join(', ')
+  const causes = dead.map(({ name, state }) => `${name} is an etcd voter, but its machine is ${state}`)
   return {
-    error: `can’t add ${names(joining)}: ${names(dead)} is an etcd voter, but its machine is ${dead[0]?.state}, and etcd accepts no new member until it is back`,
+    error: `can’t add ${names(joining)}: ${causes.join('; ')}, and etcd accepts no new member until every voter is back`,
     hint: `Start ${names(dead)}: run ${step('provision-nodes')}, which starts stopped machines.`,
   }
 }
@@ -158,8 +159,8 @@ export function firstServerPlan(
   const error = errorWithoutQuorum(states, stopped)
   if (error) return error
   const holders = states.filter(({ data }) => data).map(({ node }) => node)
-  const own = states.find(({ node }) => node.instanceId === first.instanceId)
-  if (own?.data) return own.unit === 'up' ? { wait: first } : { start: first }
+  const firstState = states.find(({ node }) => node.instanceId === first.instanceId)
+  if (firstState?.data) return firstState.unit === 'up' ? { wait: first } : { start: first }
   if (holders.length) return { resume: holders }
   return stopped.length ? errorWithUnseenDisks(stopped) : { start: first }
 }

@@ -8,14 +8,17 @@ const INSTANCES = { capacity: 1000, refill: 1.6 }
 
 /** The delay before each launch, in seconds. Retries don't count, since only launched instances take tokens. */
 export function launchDelays(counts: readonly number[]): number[] {
-  let instances = 0
-  return counts.map((count) => {
-    instances += count
-    return Math.max(0, (instances - INSTANCES.capacity) / INSTANCES.refill)
-  })
+  let pace: CallPace | undefined
+  const delays: number[] = []
+  for (const count of counts) {
+    const turn = nextCall(pace, 0, INSTANCES, count)
+    pace = turn.pace
+    delays.push(turn.wait)
+  }
+  return delays
 }
 
-/** Calls left at a time, in seconds. A negative number is reserved by calls that are waiting. */
+/** A token bucket with `left` tokens at the second `at`. Below zero, waiting calls have reserved tokens. */
 export interface CallPace {
   readonly left: number
   readonly at: number
@@ -25,9 +28,10 @@ export interface CallPace {
 export function nextCall(
   before: CallPace | undefined,
   at: number,
-  { capacity, refill }: CallRate,
+  { capacity, refill }: Omit<CallRate, 'name'>,
+  tokens = 1,
 ): { wait: number; pace: CallPace } {
   const refilled = before ? before.left + (at - before.at) * refill : capacity
-  const left = Math.min(capacity, refilled) - 1
+  const left = Math.min(capacity, refilled) - tokens
   return { wait: Math.max(0, -left / refill), pace: { left, at } }
 }

@@ -1,4 +1,3 @@
-import type { SavedMachine } from '../../features/saves/decisions/saved-cluster.ts'
 import { DEFAULT_GROUP } from '../settings/agent-groups.ts'
 import {
   addLoad,
@@ -26,7 +25,15 @@ export interface PlannedLaunch {
   readonly copied?: CopiedMachine
 }
 
-/** A machine of a saved cluster, with its image. It can only be launched in its zone. */
+/** A machine of a saved cluster. It can only be launched in its zone. */
+export interface SavedMachine {
+  readonly role: Role
+  readonly index: number
+  readonly group?: string | undefined
+  readonly privateIp: string
+  readonly zone: string
+}
+
 export interface CopiedMachine extends SavedMachine {
   readonly name: string
   readonly image: ImageDisks & { readonly id: string }
@@ -57,23 +64,21 @@ export function launchPlan<Pool extends PoolRequest>(
   pools: readonly Pool[],
   existing: ClusterNodes,
 ): PoolPlan<Pool>[] {
-  const taken = new Set(existing.agents.map(({ index }) => index))
+  // All groups of agents share these indexes, so each pool adds those that it reserves.
+  const agentIndexes = new Set(existing.agents.map(({ index }) => index))
   return pools.map((pool) => {
     const machines = machinesOf(pool.capacity.role, pool.group, existing)
     const present = machines.filter(({ leaving }) => !leaving)
     const load = loadOf(present)
     if (pool.copied) return { pool, load, launches: planCopies(pool, machines) }
-    const used = pool.capacity.role === 'server' ? new Set(machines.map(({ index }) => index)) : taken
-    const indexes = reserveIndexes(used, pool.count - present.length)
-    const runs =
-      pool.capacity.role === 'server'
-        ? indexes.map((index) => [index])
-        : evenRuns(indexes, preferredZones(pool.capacity))
-    return {
-      pool,
-      load,
-      launches: runs.flatMap((run) => planLaunch(nodePrefixOf(cluster, existing), pool, load, run)),
-    }
+    const isServers = pool.capacity.role === 'server'
+    const taken = isServers ? new Set(machines.map(({ index }) => index)) : agentIndexes
+    const indexes = reserveIndexes(taken, pool.count - present.length)
+    const runs = isServers
+      ? indexes.map((index) => [index])
+      : evenRuns(indexes, preferredZones(pool.capacity))
+    const launches = runs.flatMap((run) => planLaunch(nodePrefixOf(cluster, existing), pool, load, run))
+    return { pool, load, launches }
   })
 }
 
@@ -107,7 +112,7 @@ function planLaunch(cluster: string, pool: PoolRequest, load: Load, run: readonl
 
 const firstIndexes = (count: number) => Array.from({ length: count }, (_, at) => at + 1)
 
-/** Reserves the lowest free indexes. All groups of agents share them. A cluster that was made smaller may have gaps. */
+/** Returns the lowest free indexes, and adds them to `taken`. A cluster that was made smaller may have gaps. */
 function reserveIndexes(taken: Set<number>, count: number): number[] {
   const found = firstIndexes(taken.size + Math.max(0, count))
     .filter((index) => !taken.has(index))
@@ -123,10 +128,11 @@ const preferredZones = ({ options }: PoolCapacity) =>
 /** Splits ascending indexes into `parts` runs of similar length. A run has no gaps, so there may be more runs. */
 function evenRuns(indexes: readonly number[], parts: number): number[][] {
   const runs: number[][] = []
-  for (let left = indexes; left.length; left = left.slice(runs.at(-1)?.length)) {
-    const share = Math.ceil(left.length / Math.max(1, parts - runs.length))
-    const gap = left.findIndex((index, at) => at > 0 && index !== (left[at - 1] ?? 0) + 1)
-    runs.push(left.slice(0, gap < 0 ? share : Math.min(gap, share)))
+  const rest = [...indexes]
+  while (rest.length) {
+    const share = Math.ceil(rest.length / Math.max(1, parts - runs.length))
+    const gap = rest.findIndex((index, position) => position > 0 && index !== (rest[position - 1] ?? 0) + 1)
+    runs.push(rest.splice(0, gap < 0 ? share : Math.min(gap, share)))
   }
   return runs
 }

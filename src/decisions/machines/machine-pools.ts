@@ -47,10 +47,7 @@ export function poolFaults(
   typeOf: (name: string) => TypeFacts | undefined,
   place: { region: string; zones: readonly string[] },
 ): string[] {
-  const faults = pool.instanceTypes.flatMap((name) => {
-    const fault = typeFault(name, typeOf(name), pool, place)
-    return fault ? [fault] : []
-  })
+  const faults = pool.instanceTypes.flatMap((name) => typeFault(name, typeOf(name), pool, place) ?? [])
   const described = pool.instanceTypes.map((name) => `${name} is ${typeOf(name)?.architecture}`)
   const architectures = new Set(pool.instanceTypes.map((name) => typeOf(name)?.architecture))
   if (!faults.length && architectures.size > 1)

@@ -39,7 +39,7 @@ export function allResources({
   endpoints,
   ranges,
 }: NewResourceOptions): NewResources {
-  const own = spec.instanceProfile ? 0 : 2
+  const roles = spec.instanceProfile ? 0 : 2
   const balancers = spec.balancer === 'nlb' ? 1 : 0
   const vpc = spec.createVpc && !network.vpcId ? 1 : 0
   const rulesFor = (ports: readonly number[], outside: readonly string[]) =>
@@ -52,8 +52,8 @@ export function allResources({
       balancers * (rulesFor(BALANCED_PORTS, ranges.allowed) + rulesFor(spec.expose, ranges.exposed)),
     vpcs: vpc,
     gateways: spec.createVpc ? 1 : 0,
-    roles: own,
-    profiles: own,
+    roles,
+    profiles: roles,
     interfaceEndpoints: endpoints.services.length,
     vpcId: network.vpcId,
     gatewayEndpoints: endpoints.gateways.length,

@@ -65,12 +65,12 @@ export const machineRequests = (spec: ClusterSpec): MachineRequest[] =>
     volumeGib: spec.volumeSize,
   }))
 
+const belongsTo = ({ role, group = DEFAULT_GROUP }: ClusterNode, request: MachineRequest) =>
+  role === request.role && (role === 'server' || group === request.group)
+
 /** The existing nodes of a pool, in their order. */
 export const nodesOf = (request: MachineRequest, nodes: readonly ClusterNode[]) =>
-  nodes.filter(
-    ({ role, group = DEFAULT_GROUP }) =>
-      role === request.role && (role === 'server' || group === request.group),
-  )
+  nodes.filter((node) => belongsTo(node, request))
 
 /** Machines that are launched together, with the instance types and zones to try. */
 export interface PlannedMachines extends PlannedLaunch {
@@ -117,7 +117,7 @@ export function existingMachines(
   requests: readonly MachineRequest[],
 ): PlannedResource[] {
   return nodes.map((node) => {
-    const request = requests.find((one) => nodesOf(one, [node]).length)
+    const request = requests.find((candidate) => belongsTo(node, candidate))
     const differs =
       !request || request.instanceTypes.includes(node.instanceType)
         ? ''
@@ -146,13 +146,13 @@ const changeOf = ({ state }: ClusterNode): MachineChange =>
 
 /** One row per launch, including its volumes. */
 export const newMachines = (launches: readonly PlannedMachines[]): PlannedResource[] =>
-  launches.map(({ name, count, first, instanceTypes, zones, disks }) => ({
-    kind: 'instance',
-    name,
-    count,
-    change: 'create',
-    detail: `${first.capacityType === 'spot' ? 'spot ' : ''}${instanceTypes.join(', ')} with ${disks.map(({ gib }) => gib).join(' + ')} GiB gp3, encrypted; zones in order: ${zones.join(', ')}`,
-  }))
+  launches.map(({ name, count, first, instanceTypes, zones, disks }) => {
+    const market = first.capacityType === 'spot' ? 'spot ' : ''
+    const sizes = disks.map(({ gib }) => gib).join(' + ')
+    const machine = `${market}${instanceTypes.join(', ')} with ${sizes} GiB gp3, encrypted`
+    const detail = `${machine}; zones in order: ${zones.join(', ')}`
+    return { kind: 'instance', name, count, change: 'create', detail }
+  })
 
 /** How many servers and agents each zone will have, if AWS has capacity in the preferred zones. */
 export function spread(

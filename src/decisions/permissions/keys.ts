@@ -1,5 +1,4 @@
-import { BACKUP_KEY } from '../../features/backups/decisions/backup-secrets.ts'
-import { OWN_PATH } from '../state/names.ts'
+import { BACKUP_KEY, OWN_PATH } from '../state/names.ts'
 import { EBS_KEY_USES } from './ebs-key.ts'
 import { on, type Permission, type PolicyRole } from './permission.ts'
 

@@ -1,8 +1,3 @@
-import {
-  backupFolder,
-  snapshotBucket,
-  snapshotStatements,
-} from '../../features/backups/decisions/snapshot-policy.ts'
 import { compact } from '../../runtime/compact.ts'
 import { balancerStatements } from '../balancer/balancer-policy.ts'
 import { hasCredentialProvider } from '../settings/credential-provider.ts'
@@ -11,7 +6,8 @@ import { names } from '../state/names.ts'
 import type { Role } from '../state/nodes.ts'
 import { harmlessTags } from './node-tags.ts'
 import { type ArnScope, allow } from './permission.ts'
-import type { SimulatedRequest } from './simulation.ts'
+import type { SimulatedRequest } from './simulated-request.ts'
+import { backupFolder, snapshotBucket, snapshotStatements } from './snapshot-policy.ts'
 import { volumeStatements } from './volume-policy.ts'
 
 // What the SSM agent needs for Run Command. The managed policy AmazonSSMManagedInstanceCore would also allow every node to read every

@@ -1,7 +1,7 @@
 import { tagKeys } from '../state/tags.ts'
 import { EBS_KEY_USES } from './ebs-key.ts'
 import { type ArnScope, allow } from './permission.ts'
-import type { SimulatedRequest } from './simulation.ts'
+import type { SimulatedRequest } from './simulated-request.ts'
 
 const READS = [
   'ec2:DescribeAvailabilityZones',

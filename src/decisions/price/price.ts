@@ -1,6 +1,5 @@
-import { type MachineRequest, nodesOf } from '../machines/plan.ts'
-import type { ClusterNode, ClusterNodes } from '../state/nodes.ts'
-import { addressRate, balancerRate, endpointRate, instanceRate, type Rate, volumeRate } from './price-list.ts'
+import type { DoubtfulType } from '../state/doubt.ts'
+import { balancerRate, type Rate, snapshotRate, volumeRate } from './price-list.ts'
 
 export interface Charge {
   readonly rate: Rate
@@ -8,101 +7,25 @@ export interface Charge {
   readonly quantity: number
 }
 
-/** Machines by instance type, after a run has added the missing ones. Existing machines are never deleted. */
-export function machinesByType(
-  existing: ClusterNodes,
-  requests: readonly MachineRequest[],
-): Map<string, number> {
-  const count = new Map<string, number>()
-  const add = (type: string, more: number) => {
-    if (more > 0) count.set(type, (count.get(type) ?? 0) + more)
-  }
-  const nodes = [...existing.servers, ...existing.agents]
-  for (const { instanceType } of nodes) add(instanceType, 1)
-  for (const request of requests) add(request.instanceTypes[0] ?? '', missing(nodes, request))
-  return count
-}
-
-const missing = (nodes: readonly ClusterNode[], request: MachineRequest) =>
-  request.count - nodesOf(request, nodes).length
-
-/** What a cluster costs by the hour. */
-interface Charged {
-  /** By instance type. */
-  readonly machines: ReadonlyMap<string, number>
-  readonly region: string
-  /** Root volume of each machine. */
-  readonly volumeGib: number
-  /** Data disks of all machines together. */
-  readonly dataGib: number
-  /** Public addresses. */
-  readonly addresses: number
-  /** Interfaces of the cluster's own VPC endpoints. */
-  readonly interfaces: number
-  /** The number of load balancers; default 1. */
-  readonly balancers?: number
-}
-
-/** The hourly charges of a cluster, without traffic and load balancer capacity units. */
-export function chargesOf({
-  machines,
-  region,
-  volumeGib,
-  dataGib,
-  addresses,
-  interfaces,
-  balancers = 1,
-}: Charged): Charge[] {
-  const count = [...machines.values()].reduce((sum, one) => sum + one, 0)
-  return [
-    ...[...machines].map(([type, quantity]) => ({ rate: instanceRate(type, region), quantity })),
-    { rate: volumeRate(region), quantity: count * volumeGib + dataGib },
-    ...(balancers ? [{ rate: balancerRate(region), quantity: balancers }] : []),
-    ...(addresses ? [{ rate: addressRate(region), quantity: addresses }] : []),
-    ...(interfaces ? [{ rate: endpointRate(region), quantity: interfaces }] : []),
-  ]
-}
-
-interface CostLine {
-  readonly what: string
-  readonly quantity: number
-  readonly unit: Rate['unit']
-  readonly usdPerUnit: number
-  readonly usdPerHour: number
-}
-
-export interface Cost {
-  readonly lines: readonly CostLine[]
-  readonly usdPerHour: number
-  /** From now until `expires-at`. */
-  readonly hours: number
-  readonly usdUntilExpiry: number
-}
-
 // 365 × 24 / 12, as AWS's own calculator counts a month.
 export const HOURS_A_MONTH = 730
-
-/** @param priced `usd` is the price of one unit */
-export function costOf(priced: readonly (Charge & { usd: number })[], hours: number): Cost {
-  const lines = priced.map(({ rate, quantity, usd }) => ({
-    what: rate.what,
-    quantity,
-    unit: rate.unit,
-    usdPerUnit: usd,
-    usdPerHour: (quantity * usd) / (rate.unit === 'GB-Mo' ? HOURS_A_MONTH : 1),
-  }))
-  const usdPerHour = lines.reduce((sum, line) => sum + line.usdPerHour, 0)
-  return { lines, usdPerHour, hours, usdUntilExpiry: usdPerHour * hours }
-}
 
 /** Two decimals: `3.06`. */
 export const usdText = (usd: number) => usd.toFixed(2)
 
-/**
- * The charge for busy machines of a burstable type, which no estimate can know; undefined without such machines. All t types but t2 start
- * as `unlimited` (Amazon EC2 User Guide, "Unlimited mode for burstable performance instances").
- */
-export function describeBursting({ lines }: Cost): string | undefined {
-  const types = lines.map(({ what }) => what).filter((what) => /^t[3-9]\w*\./.test(what))
-  return types.length ? `CPU use of ${types.join(', ')} above the baseline` : undefined
+/** A resource that stays after its cluster. */
+export interface Lasting {
+  readonly kind: DoubtfulType
+  readonly id: string
+  readonly gib?: number | undefined
+  readonly volumeType?: string | undefined
+}
+
+/** The charges for one month, without traffic, capacity units, and provisioned IOPS or throughput. Groups are free. */
+export function monthlyCharges({ kind, id, gib = 0, volumeType }: Lasting, region: string): Charge[] {
+  if (kind === 'volume') return [{ rate: volumeRate(region, volumeType), quantity: gib }]
+  if (kind === 'snapshot') return [{ rate: snapshotRate(region), quantity: gib }]
+  if (kind === 'security group' || kind === 'target group') return []
+  const type = id.includes(':loadbalancer/app/') ? 'app' : 'net'
+  return [{ rate: balancerRate(region, kind === 'balancer' ? type : 'classic'), quantity: HOURS_A_MONTH }]
 }

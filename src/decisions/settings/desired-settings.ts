@@ -1,7 +1,6 @@
-import { backupFaults } from '../../features/backups/decisions/backup-faults.ts'
 import { describeChange } from './describe-change.ts'
 import { groupFaults, withoutStaleAgents } from './group-changes.ts'
-import { findEntry } from './inputs.ts'
+import { featureRules, findEntry } from './inputs.ts'
 import {
   isSame,
   isSameSetting,
@@ -166,7 +165,11 @@ function valuesToStore(
 
 function validateSettings(settings: KnownSettings, chosen: KnownSettings): InputError[] {
   const known = withoutUnknown(settings) as Partial<Settings>
-  return [...groupFaults(chosen, settings), ...validateCombinations(known), ...backupFaults(known)]
+  return [
+    ...groupFaults(chosen, settings),
+    ...validateCombinations(known),
+    ...featureRules.withStored.flatMap((findFaults) => findFaults(known)),
+  ]
 }
 
 /** A cluster whose value is unknown may have the requested one. */

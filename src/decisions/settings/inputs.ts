@@ -1,7 +1,9 @@
-import { containerImageSettings } from '../../features/container-images/decisions/image-settings.ts'
+import { backupFaults } from '../../features/backups/backup-faults.ts'
+import { backupSettings } from '../../features/backups/backup-settings.ts'
+import { containerImageSettings } from '../../features/container-images/image-settings.ts'
+import { meshFaults } from '../../features/own-machines/mesh-faults.ts'
 import { accessSettings } from './access.ts'
 import { accountSettings } from './account.ts'
-import { backupSettings } from './backups.ts'
 import { lifetimeSettings } from './lifetime.ts'
 import { machineSettings } from './machines.ts'
 import { networkSettings } from './network.ts'
@@ -18,6 +20,21 @@ const all = {
   ...rke2Settings,
   ...backupSettings,
 }
+/** The names of the settings by subject, for the reference and the help. */
+export const settingNames = {
+  machines: Object.keys(machineSettings),
+  images: Object.keys(containerImageSettings),
+  lifetime: Object.keys(lifetimeSettings),
+  access: Object.keys(accessSettings),
+  network: Object.keys(networkSettings),
+  account: Object.keys(accountSettings),
+  rke2: Object.keys(rke2Settings),
+  backups: Object.keys(backupSettings),
+}
+
+/** The rules of features for combinations of settings. Those under `withStored` also need the settings that the cluster has stored. */
+export const featureRules = { given: [meshFaults], withStored: [backupFaults] }
+
 type All = typeof all
 export type InputName = keyof All
 

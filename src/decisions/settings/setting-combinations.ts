@@ -1,4 +1,3 @@
-import { meshFaults } from '../../features/own-machines/decisions/mesh-faults.ts'
 import { compact } from '../../runtime/compact.ts'
 import {
   balancerSettingsWithoutBalancer,
@@ -14,7 +13,7 @@ import { overlap, prefixLength } from '../values/cidr.ts'
 import { serverTaintFault } from '../values/labels.ts'
 import type { YamlObject } from '../values/yaml-object.ts'
 import { agentsIn } from './agent-groups.ts'
-import { entries } from './inputs.ts'
+import { entries, featureRules } from './inputs.ts'
 import { RKE2_FILES, rke2Faults } from './rke2-faults.ts'
 import { allSettings, type InputError, type Settings } from './settings.ts'
 import { type ChosenMachines, chosenMachines } from './topology.ts'
@@ -28,7 +27,7 @@ export function validateCombinations(given: Partial<Settings>): InputError[] {
     ...unusedRoleSettings(settings),
     ...balancerSettingsWithoutBalancer(settings),
     ...pairFaults(settings),
-    ...meshFaults(settings),
+    ...featureRules.given.flatMap((findFaults) => findFaults(settings)),
     ...wrongTimeouts(settings),
     ...unusedSettings(settings),
     ...networkContradictions(settings),

@@ -201,3 +201,6 @@ function foreignConfigFault({ kind, apiVersion = '' }: YamlObject): string | und
     return `this is a configuration for ${isKind ? 'kind' : 'k3d'}. Use the inputs of rke2-action as keys, such as servers and agents: see docs/coming-from-kind.md`
   return `this is a manifest of the kind ${kind}. Use the inputs of rke2-action as keys, and pass Kubernetes objects as manifests`
 }
+
+export const isIsolated = ({ restoreFrom, isolate }: Pick<ClusterSpec, 'restoreFrom' | 'isolate'>): boolean =>
+  restoreFrom !== undefined && isolate !== false

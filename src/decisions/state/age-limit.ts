@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { PULL_REQUEST_PREFIX, setupTags } from '../setup/repository.ts'
+import { PULL_REQUEST_PREFIX, setupTags } from '../permissions/repository.ts'
 import { describeUnreadable, type FoundCluster, type SweepDecision } from './expiry.ts'
 import { OWN_PATH } from './names.ts'
 import { isAfter } from './read-time.ts'
@@ -29,8 +29,9 @@ export interface ClusterOrigin {
 export const PULL_REQUEST_ROLES = `${OWN_PATH}rke2-${PULL_REQUEST_PREFIX}`
 
 /**
+ * Whether a pull request created the cluster.
  * The name is not enough, because somebody may have protected a cluster with such a name on purpose. A pull request can neither create a
- * role without its boundary, nor pass another role to a machine. So either proves that somebody else created the cluster.
+ * role without its boundary, nor pass another role to a machine. So such a role proves that somebody else created the cluster.
  */
 export function isOfPullRequest(
   { cluster, boundaries, profiles }: ClusterOrigin,
@@ -46,21 +47,24 @@ export const endOfLimit = (start: number, { hours }: Pick<AgeLimit, 'hours'>): n
   start + hours * 3_600_000
 
 /** Whether the limit allows the deletion: it is a pull request's cluster, and either too old or without anything that has an age. */
-export const isPastLimit = (origin: ClusterOrigin, limit: AgeLimit, now: number): boolean =>
-  isOfPullRequest(origin, limit) && !(endOfLimit(origin.createdAt, limit) > now)
+export const isPastLimit = (origin: ClusterOrigin, limit: AgeLimit, now: number): boolean => {
+  // False if `createdAt` is NaN, like any comparison with NaN: a cluster without an age is past the limit.
+  const isWithinLimit = endOfLimit(origin.createdAt, limit) > now
+  return isOfPullRequest(origin, limit) && !isWithinLimit
+}
 
-/** The decision to delete a cluster whatever its tags say; undefined if they decide. */
+/** The decision to delete a cluster whatever its tags say; undefined if the tags should decide. */
 export function decideByAge(
   cluster: FoundCluster,
   origin: ClusterOrigin,
   { limit, now }: { limit: AgeLimit; now: number },
 ): SweepDecision | undefined {
   if (!isPastLimit(origin, limit, now)) return undefined
-  const order = `the stack’s PullRequestHours is ${limit.hours}`
+  const limitText = `the stack’s PullRequestHours is ${limit.hours}`
   if (!Number.isNaN(origin.createdAt))
     return {
       decision: 'remove',
-      why: `a pull request created it at ${timeTag(origin.createdAt)}, and ${order}`,
+      why: `a pull request created it at ${timeTag(origin.createdAt)}, and ${limitText}`,
     }
   // Security groups, for example, have no time of creation. If their tags expire within the limit, that is soon enough.
   const { expiry, hold, mark } = cluster
@@ -70,6 +74,6 @@ export function decideByAge(
     [expiry, hold].some((reading) => isAfter(reading, end)) ||
     (mark.state === 'marked' && mark.at > end)
   return isKeptLonger
-    ? { decision: 'remove', why: `it has no machines, disks or roles, and ${order}` }
+    ? { decision: 'remove', why: `it has no machines, disks or roles, and ${limitText}` }
     : undefined
 }

@@ -1,4 +1,4 @@
-import { PULL_REQUEST_PREFIX } from '../setup/repository.ts'
+import { PULL_REQUEST_PREFIX } from '../permissions/repository.ts'
 import { BACKSTOP_SECONDS, NEVER, timeFrom, UNLIMITED } from './expiry.ts'
 
 /** What one run asks for. */

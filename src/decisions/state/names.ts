@@ -59,3 +59,6 @@ export const roleNames = (cluster: string, region: string): Record<Role, string>
   server: names.role(cluster, region),
   agent: names.agentRole(cluster, region),
 })
+
+/** The parameter with the key of all backups of a region. It is outside of the path of clusters: it outlives them, and nodes can't read it. */
+export const BACKUP_KEY = '/rke2-action-backups/key'

@@ -1,4 +1,4 @@
-import { PULL_REQUEST_PREFIX } from '../setup/repository.ts'
+import { PULL_REQUEST_PREFIX } from '../permissions/repository.ts'
 import type { Created } from './provenance.ts'
 import { type Tags, tagKeys } from './tags.ts'
 

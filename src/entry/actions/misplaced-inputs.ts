@@ -1,11 +1,10 @@
 import * as z from 'zod'
-import { localCloud } from '../../features/local/definition.ts'
-import { reportStatusInputs } from '../../operations/report-status/definition.ts'
 import type { ActionDefinition } from '../../runtime/define-action.ts'
 import { inputValue } from '../../runtime/inputs.ts'
 import { step } from '../../runtime/next-step.ts'
 import { parseJson } from '../../runtime/parse-json.ts'
 import { allActions } from '../all-actions.ts'
+import { localCloud, reportStatusInputs } from '../other-entry-points.ts'
 
 type Action = Pick<ActionDefinition, 'id' | 'inputs'>
 

@@ -1,12 +1,7 @@
 import * as z from 'zod'
 import { flag } from '../../decisions/values/values.ts'
-import {
-  chooseCloud,
-  parseLocalInputs,
-  startJobCloud,
-} from '../../features/local/entry/step/cloud-of-step.ts'
-import { endOnCloud } from '../../features/local/entry/step/end-on-cloud.ts'
-import { withLocalProfile } from '../../features/local/entry/step/with-local-profile.ts'
+import { chooseCloud, parseLocalInputs, startJobCloud } from '../../features/local/cloud-of-step.ts'
+import { endOnCloud } from '../../features/local/end-on-cloud.ts'
 import { currentCloud } from '../../platform/aws/cloud.ts'
 import { addProgramToPath } from '../../platform/github/add-program-to-path.ts'
 import { states } from '../../platform/github/job-files.ts'
@@ -18,6 +13,7 @@ import { type Given, inputValues, NOT_GIVEN, type Parsed, parseInputs } from '..
 import { main as runInProcess } from '../../runtime/main.ts'
 import { type SelectedCluster, selectCluster } from './job-cluster.ts'
 import { describeMisplacedInputs } from './misplaced-inputs.ts'
+import { withLocalProfile } from './with-local-profile.ts'
 
 /** An action as a step of a GitHub job: it reads its own inputs, with the job's cluster for a missing name. */
 export const asStep = (action: ActionDefinition, env: NodeJS.ProcessEnv = process.env): ActionDefinition => ({

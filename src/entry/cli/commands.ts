@@ -1,12 +1,11 @@
 import type * as z from 'zod'
-import { localInputs } from '../../features/local/entry/cli/local-inputs.ts'
 import type { WithoutName } from '../../runtime/define-action.ts'
 import { allActions } from '../all-actions.ts'
 import type { CommandDefinition, OperationDefinition } from '../define-operation.ts'
+import { localCommand, setupCommand } from '../other-entry-points.ts'
 import { asOfOption, takesAsOf } from './as-of.ts'
 import type { CommandLine } from './command-line.ts'
 import { reportInputs } from './report-inputs.ts'
-import { setupInputs } from './setup-inputs.ts'
 
 /** The arguments of a command, and its output format. */
 export interface CommandCall extends CommandLine {
@@ -58,24 +57,8 @@ const WITHOUT_ACTION: readonly Command[] = [
     word: 'report',
     run: async (call) => (await import('./run-report.ts')).runReport(call),
   },
-  {
-    name: 'setup',
-    position: 190,
-    summary: 'Write a CloudFormation template with a repository’s AWS roles.',
-    examples: ['setup acme/shop', 'setup acme/shop --branch master'],
-    inputs: setupInputs,
-    word: 'repository',
-    run: async (call) => (await import('./run-setup.ts')).runSetup(call),
-  },
-  {
-    name: 'local',
-    position: 200,
-    summary: 'Create, verify and delete a cluster on this machine, without AWS.',
-    examples: ['local', 'local --keep --rke2'],
-    inputs: localInputs,
-    word: 'name',
-    run: async (call) => (await import('../../features/local/entry/cli/run-local.ts')).runLocal(call),
-  },
+  setupCommand,
+  localCommand,
 ]
 
 export const commands: readonly Command[] = [

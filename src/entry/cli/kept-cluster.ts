@@ -13,13 +13,21 @@ export const describeKeptCluster = (
   name: string,
   { expiresAt, costs }: { expiresAt: string; costs: boolean },
 ): string => {
-  const isProtected = Date.parse(expiresAt) === NEVER
+  const stays = costs ? `${name} stays, and costs money,` : `${name} stays`
+  const useCommand = `${step('kubeconfig')} -- kubectl get nodes`
+  if (Date.parse(expiresAt) === NEVER)
+    return `
+${stays} as long as it is protected. To use it, or to remove the protection:
+
+  ${useCommand}
+  ${step('cluster', { protect: false, ...(costs && { ttl: '30d' }) })}
+`
   const expiry = Date.parse(expiresAt) === UNLIMITED ? '' : `until ${timeOf(expiresAt)} or `
   return `
-${name} stays${costs ? ', and costs money,' : ''} ${isProtected ? 'as long as it is protected. To use it, or to remove the protection' : `${expiry}until you delete it`}:
+${stays} ${expiry}until you delete it:
 
-  ${step('kubeconfig')} -- kubectl get nodes
-  ${isProtected ? step('cluster', { protect: false, ...(costs && { ttl: '30d' }) }) : step('teardown')}
+  ${useCommand}
+  ${step('teardown')}
 `
 }
 
@@ -29,12 +37,15 @@ export type Stays = Extract<RunEvent, { type: 'stays' }>
 export const describeStays = (
   { cluster, until, resources, costs }: Stays,
   { failed }: { failed: boolean },
-): string => `
-${cluster} still has ${resources}${costs ? `, and costs money until ${timeOf(until)}` : ', free of charge'}.
-${failed ? 'Fix the error above and try again' : 'To continue, run the same command again'}. ${failed && costs ? 'To find the cause, or to delete the cluster' : 'To delete the cluster'}:
-${failed && costs ? `\n  ${step('node-logs')}` : ''}
-  ${step('teardown')}
-`
+): string => {
+  const cost = costs ? `and costs money until ${timeOf(until)}` : 'free of charge'
+  const retry = failed ? 'Fix the error above and try again' : 'To continue, run the same command again'
+  const commands =
+    failed && costs
+      ? `To find the cause, or to delete the cluster:\n\n  ${step('node-logs')}\n  ${step('teardown')}`
+      : `To delete the cluster:\n\n  ${step('teardown')}`
+  return `\n${cluster} still has ${resources}, ${cost}.\n${retry}. ${commands}\n`
+}
 
 /** The last lines of a run that could not check what exists. */
 export const describeUnknown = (name: string, costs = true): string =>

@@ -1,5 +1,5 @@
-import { reportFile } from '../../verify/report/report-file.ts'
-import { verifyInputs } from '../../verify/verify-inputs.ts'
+import { reportFile } from '../../actions/verify-ha/report/report-file.ts'
+import { verifyInputs } from '../../actions/verify-ha/verify-inputs.ts'
 
 /** Options of the command `report`. */
 export const reportInputs = {

@@ -1,11 +1,12 @@
 import { parseInputs } from '../../runtime/inputs.ts'
 import type { OperationDefinition } from '../define-operation.ts'
 import { cancelledBySignals, RESUME } from './cancel.ts'
+import { conclude, newSession } from './command-run.ts'
 import type { CommandCall } from './commands.ts'
 import { exitCodes } from './exit-codes.ts'
 import { print, printRecord } from './output.ts'
 import { NO_PROGRAM, programFault } from './run-program.ts'
-import { conclude, newSession, runWithEnd, type UseRun } from './run-with-end.ts'
+import { runWithEnd, type UseRun } from './run-with-end.ts'
 
 export const nameOf = ({ values }: CommandCall) => values['cluster-name'] ?? 'the cluster'
 

@@ -1,148 +1,91 @@
-import { locateRefusal } from '../../context/locate-refusal.ts'
 import type { ActionDefinition } from '../../runtime/define-action.ts'
 import { describeError, firstLineOf, JobFailure } from '../../runtime/errors.ts'
 import type { Given, Parsed } from '../../runtime/inputs.ts'
 import { withProgress } from '../../runtime/report-progress.ts'
 import { type LastWords, skippedByCtrlC } from './cancel.ts'
-import type { CommandCall } from './commands.ts'
+import { type Run, runPrinted } from './command-run.ts'
 import { exitCodeOf, exitCodes } from './exit-codes.ts'
 import type { Stays } from './kept-cluster.ts'
-import { openScreen, printFiles, printRecord } from './output.ts'
-import { printError } from './printer.ts'
-import { createIo, type Ending, openSession, runAction, type Session } from './run-action.ts'
-import { runProgram } from './run-program.ts'
-import { makeTemporaryDirectory } from './temporary-directory.ts'
+import { openScreen } from './output.ts'
+import { createIo, type Ending } from './run-action.ts'
 
-export interface Run {
-  readonly call: CommandCall
-  readonly session: Session
-  /** Aborted by Ctrl-C, until the cleanup begins. */
-  readonly signal: AbortSignal
-}
+/** What the post step did to the cluster. `none` if it had nothing to report. */
+type Cleanup =
+  | { readonly result: 'kept'; readonly cluster: Stays }
+  | { readonly result: 'deleted' | 'failed' | 'none' }
 
-export const newSession = (): Session =>
-  openSession({ env: process.env, directory: makeTemporaryDirectory(), hasPostStep: true })
-
-/** Runs the main step, and prints its results and its error. */
-export async function runPrinted(
-  action: ActionDefinition,
-  inputs: Parsed<Given>,
-  { call, session, signal }: Run,
-): Promise<Ending & { readonly costs: boolean }> {
-  let costs = true
-  const screen = openScreen(call, ({ event }) => {
-    if (event?.type === 'cost') costs = event.usdPerHour !== 0
-    return true
-  })
-  const ending = await runAction(action, inputs, { session, screen, signal, asOf: call.asOf })
-  screen.end(!ending.failed)
-  printFiles(call, session.outputs)
-  if (ending.failed) explain(call, locateRefusal(ending.error, call.values, session.env))
-  return { ...ending, costs }
-}
-
-export interface RunEnd {
+interface RunResult {
   readonly exitCode: number
-  /** Why the run or the user's command failed, in one line; undefined after a success. */
+  /** Why the run or the user's command failed; undefined after a success. */
   readonly error: string | undefined
-  /** What the post step did to the cluster. `unknown` if it failed, and undefined if it had nothing to report. */
-  readonly left: Stays | 'deleted' | 'unknown' | undefined
-  /** Whether the main step failed. */
-  readonly failed: boolean
+  readonly cleanup: Cleanup
+  readonly hasMainStepFailed: boolean
   /** False if the run has found out that its cluster is free of charge. */
-  readonly costs: boolean
+  readonly isBillable: boolean
 }
 
 /** What happens between the main step and its post step, such as the user's command. */
 export type UseRun = (run: Run) => Promise<{ readonly exitCode: number; readonly error?: string }>
 
-/**
- * Runs the main step, then `use`, and always the post step.
- * @param lastWords what the user has to know if the cleanup is skipped
- */
+interface RunWithCleanup extends Run {
+  readonly use: UseRun
+  /** What the user has to know if the cleanup is skipped. */
+  readonly lastWords: LastWords
+}
+
+/** Runs an action as a job would: its main step, then `use` if that has passed, and always its post step. */
 export async function runWithEnd(
   action: ActionDefinition,
   inputs: Parsed<Given>,
-  run: Run & { readonly use: UseRun; readonly lastWords: LastWords },
-): Promise<RunEnd> {
-  const { session, signal } = run
-  const ending = await runPrinted(action, inputs, run)
-  const own = exitCodeOf(ending, session, signal)
-  const used = own === exitCodes.done ? await run.use(run) : { exitCode: own }
-  const left = action.post && (await runPost(action, { ...run, exitCode: used.exitCode, ending }))
-  const error = ending.failed ? (action.post ? firstLineOf : describeError)(ending.error) : used.error
+  run: RunWithCleanup,
+): Promise<RunResult> {
+  const mainStep = await runPrinted(action, inputs, run)
+  const mainExitCode = exitCodeOf(mainStep, run.session, run.signal)
+  const { exitCode, error } =
+    mainExitCode === exitCodes.done ? await run.use(run) : { exitCode: mainExitCode }
+  const cleanup = await runPostStep(action, run, { mainStep, exitCode })
+  // After a post step's output, the error is repeated in one line.
+  const describe = action.post ? firstLineOf : describeError
   return {
-    exitCode: used.exitCode || (left === 'unknown' ? exitCodes.failed : exitCodes.done),
-    error,
-    left,
-    failed: ending.failed,
-    costs: ending.costs,
+    exitCode: exitCode || (cleanup.result === 'failed' ? exitCodes.failed : exitCodes.done),
+    error: mainStep.failed ? describe(mainStep.error) : error,
+    cleanup,
+    hasMainStepFailed: mainStep.failed,
+    isBillable: mainStep.isBillable,
   }
 }
 
-/** Runs the user's command with the cluster. */
-export const useProgram: UseRun = async ({ call, session, signal }) => {
-  if (!call.command.length) return { exitCode: exitCodes.done }
-  const variables = Object.fromEntries(session.variables)
-  const { exitCode, signal: killer } = await runProgram(call.command, { ...process.env, ...variables })
-  if (signal.aborted) {
-    explain(call, signal.reason)
-    // A program that ended in its own way after the signal has its own exit code.
-    return { exitCode: killer ? exitCodes.cancelled : exitCode || exitCodes.cancelled }
-  }
-  if (!exitCode) return { exitCode }
-  return { exitCode, error: `${call.command[0]} failed with exit code ${exitCode}` }
-}
-
-interface PostStep extends Run {
-  readonly lastWords: LastWords
-  readonly exitCode: number
-  /** How the main step ended. */
-  readonly ending: Ending
-}
-
-/** Runs the action's post step, which closes the connection, deletes the cluster if `teardown` says so, and releases its lease. */
-async function runPost(
-  action: ActionDefinition,
-  { call, session, signal, lastWords, exitCode, ending }: PostStep,
-): Promise<RunEnd['left']> {
-  const ended = !signal.aborted
-  const jobStatus = ended ? (exitCode ? 'failure' : 'success') : 'cancelled'
-  let left: RunEnd['left']
+/** The post step closes the connection, deletes the cluster if `teardown` says so, and releases its lease. */
+async function runPostStep(
+  { post }: ActionDefinition,
+  { call, session, signal, lastWords }: RunWithCleanup,
+  { mainStep, exitCode }: { mainStep: Ending; exitCode: number },
+): Promise<Cleanup> {
+  let cleanup: Cleanup = { result: 'none' }
+  if (!post) return cleanup
   const screen = openScreen(call, ({ event }) => {
-    if (event?.type === 'stays') left = event
-    if (event?.type === 'deleted') left = 'deleted'
-    // The last lines report a cluster that stays, with the command to delete it.
+    if (event?.type === 'stays') cleanup = { result: 'kept', cluster: event }
+    if (event?.type === 'deleted') cleanup = { result: 'deleted' }
+    // The command's last lines report a kept cluster, so only JSON shows the event here.
     return event?.type !== 'stays' || call.output === 'json'
   })
-  const warn = (): void => io.log.notice('Still cleaning up. Press Ctrl-C again to skip the cleanup.')
-  const io = createIo(session, screen, skippedByCtrlC(ended ? warn : undefined, lastWords))
+
+  const isCancelled = signal.aborted
+  const status = exitCode ? 'failure' : 'success'
+  const step = { ended: !isCancelled, jobStatus: isCancelled ? 'cancelled' : status } as const
+  const onFirstCtrlC = (): void => io.log.notice('Still cleaning up. Press Ctrl-C again to skip the cleanup.')
+  const io = createIo(session, screen, skippedByCtrlC(isCancelled ? undefined : onFirstCtrlC, lastWords))
   try {
-    await withProgress(io, (own) => action.post?.(own, { ended, jobStatus }))
+    await withProgress(io, (postIo) => post(postIo, step))
     screen.end(true)
+    return cleanup
   } catch (error) {
-    // Without credentials both steps fail in the same way.
-    const isKnown = ending.failed && describeError(error) === describeError(ending.error)
-    if (error instanceof JobFailure) io.log.error(describeError(error))
-    else if (!isKnown) io.log.warning(describeError(error))
-    if (error instanceof JobFailure) left = 'unknown'
+    const message = describeError(error)
+    // Without credentials, both steps fail in the same way.
+    const isRepeated = mainStep.failed && message === describeError(mainStep.error)
+    if (error instanceof JobFailure) io.log.error(message)
+    else if (!isRepeated) io.log.warning(message)
     screen.end(false)
+    return error instanceof JobFailure ? { result: 'failed' } : cleanup
   }
-  return left
-}
-
-function explain({ output }: CommandCall, error: unknown): void {
-  if (output === 'json') return
-  process.stderr.write('\n')
-  printError(error)
-  process.stderr.write('\n')
-}
-
-/** Prints the result, as the last line for programs. */
-export function conclude(
-  { call, session }: Run,
-  { exitCode, error }: Pick<RunEnd, 'exitCode' | 'error'>,
-): number {
-  printRecord(call, 'result', { exitCode, outputs: Object.fromEntries(session.outputs), error })
-  return exitCode
 }

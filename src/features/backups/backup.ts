@@ -1,15 +1,15 @@
 import type { Context } from '../../context/context.ts'
 import { storeSettings } from '../../context/resolve-settings.ts'
-import type { Operation, Plan } from '../../operations/frame/operation.ts'
+import type { Operation, Plan } from '../../operations/operation.ts'
 import type { ActionIo } from '../../runtime/define-action.ts'
 import { UserError } from '../../runtime/errors.ts'
 import { OUTCOME } from '../../runtime/events.ts'
 import type { Parsed } from '../../runtime/inputs.ts'
 import { plain } from '../../runtime/markdown-table.ts'
 import { settingOf, step } from '../../runtime/next-step.ts'
-import { assertBucketExists, reportSchedule, warnAboutLostKey } from './phases/configure-backups.ts'
-import { inheritBackupKeep } from './phases/inherit-keep.ts'
-import { takeBackup } from './phases/take-backup.ts'
+import { assertBucketExists, reportSchedule, warnAboutLostKey } from './configure-backups.ts'
+import { inheritBackupKeep } from './inherit-keep.ts'
+import { takeBackup } from './take-backup.ts'
 
 type BackupInputs = Parsed & { readonly 'on-server': boolean }
 

@@ -1,8 +1,8 @@
 import { type S3Location, s3Url } from '../../decisions/values/s3-url.ts'
 import type { S3Context } from '../../platform/aws/call-s3.ts'
-import { listObjects } from '../../platform/aws/s3.ts'
+import { listObjects, type StoredFile } from '../../platform/aws/s3.ts'
 import { batches } from '../../runtime/batches.ts'
-import { type StoredFile, snapshotsIn, takenAt } from './decisions/backup-record.ts'
+import { snapshotsIn, takenAt } from './backup-record.ts'
 
 export interface ListedBackup {
   /** What `restore-from` takes. */

@@ -1,10 +1,10 @@
 import { runPhases } from '../../context/phase.ts'
 import { storeSettings } from '../../context/resolve-settings.ts'
-import type { Operation, Plan } from '../../operations/frame/operation.ts'
+import type { Operation, Plan } from '../../operations/operation.ts'
 import type { Parsed } from '../../runtime/inputs.ts'
-import { openImages } from './phases/check-images.ts'
-import { loadImages } from './phases/load-images.ts'
-import type { ImageSource } from './platform/image-sources.ts'
+import { openImages } from './check-images.ts'
+import type { ImageSource } from './image-sources.ts'
+import { loadImages } from './load-images.ts'
 
 /** Loads container images into every node of a running cluster. */
 export const load: Operation<Parsed, Plan & { sources: readonly ImageSource[] }> = {

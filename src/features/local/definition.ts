@@ -7,7 +7,7 @@ import { jobFiles, states } from '../../platform/github/job-files.ts'
 import { useLocalAdvice } from '../../runtime/advice.ts'
 import type { ActionIo } from '../../runtime/define-action.ts'
 import { UserError } from '../../runtime/errors.ts'
-import { startDetachedCloud } from './entry/detached-cloud.ts'
+import { startDetachedCloud } from './detached-cloud.ts'
 
 const REAL_CLUSTER = 'rke2: stable'
 

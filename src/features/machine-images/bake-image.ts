@@ -1,18 +1,18 @@
+import { teardown } from '../../actions/teardown/teardown.ts'
 import { findCreator } from '../../context/assert-owner.ts'
 import type { Context } from '../../context/context.ts'
 import { openContext } from '../../context/open-context.ts'
 import { runPhase } from '../../context/phase.ts'
 import { readRequest } from '../../context/read-spec.ts'
 import { timeTag } from '../../decisions/state/tags.ts'
-import { operate } from '../../operations/frame/operate.ts'
-import type { Operation, Plan } from '../../operations/frame/operation.ts'
-import type { Note } from '../../operations/frame/with-cluster-lease.ts'
-import { teardown } from '../../phases/teardown.ts'
+import { operate } from '../../operations/operate.ts'
+import type { Operation, Plan } from '../../operations/operation.ts'
+import type { Note } from '../../operations/with-cluster-lease.ts'
 import type { ActionIo } from '../../runtime/define-action.ts'
 import { throwAll } from '../../runtime/errors.ts'
 import type { Parsed } from '../../runtime/inputs.ts'
+import { bakingCluster } from './baked-image.ts'
 import { bakeImage, chooseRecipe } from './create-image.ts'
-import { bakingCluster } from './decisions/baked-image.ts'
 
 type BakeInputs = Parsed<{
   'instance-type': readonly string[]

@@ -1,3 +1,5 @@
+import { provisionNodes } from '../../actions/provision-nodes/provision-nodes.ts'
+import { stopMachines } from '../../actions/provision-nodes/switch-machines.ts'
 import type { Context } from '../../context/context.ts'
 import { deleteUnneededImage, permitBaking } from '../../context/destroy.ts'
 import { runPhases } from '../../context/phase.ts'
@@ -7,8 +9,6 @@ import { timeFrom } from '../../decisions/state/expiry.ts'
 import { timeTag } from '../../decisions/state/tags.ts'
 import { userTags } from '../../decisions/state/user-tags.ts'
 import { installOn } from '../../phases/nodes/install-on.ts'
-import { stopMachines } from '../../phases/provision/switch-machines.ts'
-import { provisionNodes } from '../../phases/provision-nodes.ts'
 import { findImage } from '../../platform/aws/find-image.ts'
 import { describeTypes } from '../../platform/aws/instance-types.ts'
 import { answersOf } from '../../platform/nodes/node-failure.ts'
@@ -16,14 +16,8 @@ import { firstLineOf, UserError } from '../../runtime/errors.ts'
 import { OUTCOME } from '../../runtime/events.ts'
 import { silentLog } from '../../runtime/log.ts'
 import { step } from '../../runtime/next-step.ts'
-import {
-  type BakedImage,
-  bakedImageName,
-  bakedImageTags,
-  currentImage,
-  type Recipe,
-} from './decisions/baked-image.ts'
-import { createImage, findBakedImages } from './platform/baked-images.ts'
+import { type BakedImage, bakedImageName, bakedImageTags, currentImage, type Recipe } from './baked-image.ts'
+import { createImage, findBakedImages } from './baked-images.ts'
 
 /**
  * Resolves what the image is made of to exact versions, because a channel and the name of an operating system change their meaning over time.

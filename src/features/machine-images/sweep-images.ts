@@ -1,24 +1,18 @@
 import { deleteOrphan, deleteUnneededImage, deleteUnneededSave } from '../../context/destroy.ts'
 import type { TeardownContext } from '../../context/teardown-context.ts'
-import { type Spent, spentText } from '../../decisions/price/cost-so-far.ts'
 import { type ImageDecision, keepIfHeld } from '../../decisions/state/expiry.ts'
 import { ABSENT, mergeReadings, type TimeReading } from '../../decisions/state/read-time.ts'
 import { tagKeys } from '../../decisions/state/tags.ts'
-import { snapshotCosts } from '../../phases/plan/estimate-cost.ts'
 import { findInstances, instancesOfImages } from '../../platform/aws/instances.ts'
 import { UserError } from '../../runtime/errors.ts'
 import { OUTCOME } from '../../runtime/events.ts'
 import { pluralize } from '../../runtime/pluralize.ts'
-import { decideSave } from '../saves/decisions/saved-cluster.ts'
-import { findSaves } from '../saves/platform/saves.ts'
-import {
-  type BakedImage,
-  decideImage,
-  orphans,
-  protectionFault,
-  snapshotsOf,
-} from './decisions/baked-image.ts'
-import { findBakedImages, findImageSnapshots, type ImageSnapshot } from './platform/baked-images.ts'
+import { type Spent, spentText } from '../plan/cost-so-far.ts'
+import { snapshotCosts } from '../plan/estimate-cost.ts'
+import { decideSave } from '../saves/saved-cluster.ts'
+import { findSaves } from '../saves/saves.ts'
+import { type BakedImage, decideImage, orphans, protectionFault, snapshotsOf } from './baked-image.ts'
+import { findBakedImages, findImageSnapshots, type ImageSnapshot } from './baked-images.ts'
 
 export interface ImageContext extends Omit<TeardownContext, 'cluster' | 'reason'> {
   readonly dryRun: boolean

@@ -4,13 +4,13 @@ import type { Requested } from '../../context/read-spec.ts'
 import { storeSettings } from '../../context/resolve-settings.ts'
 import { parseSettings } from '../../decisions/settings/kept-settings.ts'
 import { settingsError } from '../../decisions/settings/settings.ts'
-import type { Operation, Plan } from '../../operations/frame/operation.ts'
+import type { Operation, Plan } from '../../operations/operation.ts'
 import { holdOnFailure } from '../../phases/lifetime/hold.ts'
 import { readSettings } from '../../platform/aws/settings.ts'
 import { sourceFor } from '../../platform/machines/find-machines.ts'
 import type { Parsed } from '../../runtime/inputs.ts'
 import { step } from '../../runtime/next-step.ts'
-import { type InvitationOptions, inviteWith } from './phases/invite-machines.ts'
+import { type InvitationOptions, inviteWith } from './invite-machines.ts'
 
 type InvitePlan = Plan & { readonly options: InvitationOptions }
 

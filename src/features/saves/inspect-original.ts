@@ -1,3 +1,4 @@
+import { assertStoppable } from '../../actions/provision-nodes/switch-machines.ts'
 import type { Context } from '../../context/context.ts'
 import { readTokens } from '../../context/token-secret.ts'
 import { parseStored, settingsText } from '../../decisions/settings/kept-settings.ts'
@@ -10,22 +11,21 @@ import {
   nodePrefixOf,
   subnetsInUse,
 } from '../../decisions/state/nodes.ts'
-import { assertStoppable } from '../../phases/provision/switch-machines.ts'
 import { instancesById } from '../../platform/aws/instances.ts'
 import { volumesBy } from '../../platform/aws/leftovers.ts'
 import { findNetwork } from '../../platform/aws/network.ts'
 import { answersOf } from '../../platform/nodes/node-failure.ts'
 import { UserError } from '../../runtime/errors.ts'
-import { settingsForCopies } from './decisions/copy-settings.ts'
+import { settingsForCopies } from './copy-settings.ts'
 import {
   type Belongings,
   belongingFaults,
   rangeForCopies,
   saveWarnings,
   settingFaults,
-} from './decisions/save-faults.ts'
-import type { SavedLayout } from './decisions/saved-cluster.ts'
-import { findBelongings } from './platform/save-scripts.ts'
+} from './save-faults.ts'
+import { findBelongings } from './save-scripts.ts'
+import type { SavedLayout } from './saved-cluster.ts'
 
 /**
  * What copies have to know of a cluster that is saved under `name`. Warns about what they will lack.

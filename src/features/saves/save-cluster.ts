@@ -1,3 +1,4 @@
+import { stopMachines } from '../../actions/provision-nodes/switch-machines.ts'
 import type { Context } from '../../context/context.ts'
 import { ownership } from '../../context/ownership.ts'
 import { withRunningVersions } from '../../context/running-versions.ts'
@@ -11,7 +12,6 @@ import { userTags } from '../../decisions/state/user-tags.ts'
 import { asciiJson } from '../../decisions/values/ascii-json.ts'
 import { describeMissingCluster } from '../../phases/known-clusters.ts'
 import { retireManifests } from '../../phases/nodes/prepare-restart.ts'
-import { stopMachines } from '../../phases/provision/switch-machines.ts'
 import { ANY_STATE, findInstances } from '../../platform/aws/instances.ts'
 import { tagResources } from '../../platform/aws/leftovers.ts'
 import { writeParts } from '../../platform/aws/parameter-parts.ts'
@@ -21,12 +21,11 @@ import { throwAll, UserError } from '../../runtime/errors.ts'
 import { step, thisStep } from '../../runtime/next-step.ts'
 import { pluralize } from '../../runtime/pluralize.ts'
 import { type Probe, waitFor } from '../../runtime/wait-for.ts'
-import { readImages } from '../container-images/phases/store-images.ts'
-import {
-  createImage,
-  fetchSnapshotProgress,
-  findTaggedImages,
-} from '../machine-images/platform/baked-images.ts'
+import { readImages } from '../container-images/store-images.ts'
+import { createImage, fetchSnapshotProgress, findTaggedImages } from '../machine-images/baked-images.ts'
+import { inspectOriginal } from './inspect-original.ts'
+import { resumeOriginal, undoInterruptedSave } from './resume-original.ts'
+import { pauseNode } from './save-scripts.ts'
 import {
   hasFailed,
   hasStartedSince,
@@ -37,11 +36,8 @@ import {
   type SavedLayout,
   type SaveRef,
   savedImageName,
-} from './decisions/saved-cluster.ts'
-import { inspectOriginal } from './inspect-original.ts'
-import { resumeOriginal, undoInterruptedSave } from './phases/resume-original.ts'
-import { pauseNode } from './platform/save-scripts.ts'
-import { findSaves, hasToken, readLayout } from './platform/saves.ts'
+} from './saved-cluster.ts'
+import { findSaves, hasToken, readLayout } from './saves.ts'
 
 interface SaveRequest {
   readonly name: string

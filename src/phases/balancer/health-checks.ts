@@ -93,7 +93,7 @@ async function findFailing(context: Context, balancer: Balancer): Promise<Failin
     )
     return ready.flatMap((server) => targetsOf(server).map((target) => ({ ...target, server })))
   }
-  /** Since when a target has failed. Infinity if its API was not ready then. */
+  /** When each target was first seen failing. Infinity if its API was not ready then, so that it never counts. */
   let since = new Map<string, number>()
   return waitForTargets<Failing[]>({
     ...context,
@@ -108,8 +108,8 @@ async function findFailing(context: Context, balancer: Balancer): Promise<Failin
       since = new Map(failing.map(keyOf).map((key) => [key, startOf(key)]))
       const lasting = failing.filter((one) => clock.now() - startOf(keyOf(one)) >= FAILING_SECONDS * 1000)
       if (lasting.length) return { done: await ofReady(lasting) }
-      const isOpen = [...since.values()].some(Number.isFinite) || areFromTcp(context, targets)
-      return isOpen && secondsLeft ? { notYet: 'not every server has passed them' } : { done: [] }
+      const isUndecided = [...since.values()].some(Number.isFinite) || areFromTcp(context, targets)
+      return isUndecided && secondsLeft ? { notYet: 'not every server has passed them' } : { done: [] }
     },
   })
 }
@@ -135,7 +135,7 @@ const awaitHealthy = (context: Context, balancer: Balancer, targets: readonly Ta
     },
   })
 
-/**Stores that the cluster keeps TCP checks. @returns the end of the warning */
+/** Stores that the cluster keeps TCP checks. @returns the end of the warning */
 async function storeDecision(context: Context): Promise<string> {
   const { aws, spec } = context
   const name = names.tcpChecks(spec.clusterName)
@@ -149,7 +149,7 @@ async function storeDecision(context: Context): Promise<string> {
   }
 }
 
-const DECIDING = ['health-check', 'rke2-config', 'rke2-server-config']
+const PROTOCOL_SETTINGS = ['health-check', 'rke2-config', 'rke2-server-config']
 
 /**
  * Gives the target groups of the servers the health check that fits the settings. Target groups are created with TCP, which always works:
@@ -158,7 +158,7 @@ const DECIDING = ['health-check', 'rke2-config', 'rke2-server-config']
  */
 export async function updateHealthChecks(context: Context, balancer: Balancer): Promise<void> {
   const { aws, changes, log, spec } = context
-  if (changes?.unknown.some((name) => DECIDING.includes(name))) return
+  if (changes?.unknown.some((name) => PROTOCOL_SETTINGS.includes(name))) return
   const protocol = healthProtocol([spec, ...(changes?.formers ?? [])])
   const outdated = (balancer.targetGroups ?? []).filter(
     // Slow checks are those of `classic`, also where no stored setting says so.

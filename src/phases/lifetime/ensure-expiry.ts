@@ -1,3 +1,6 @@
+import { hybridNodes } from '../../actions/teardown/access.ts'
+import { type Found, findAll, tagFound } from '../../actions/teardown/find-resources.ts'
+import { tryFindHold } from '../../actions/teardown/holds.ts'
 import type { ClusterRef, Context } from '../../context/context.ts'
 import { permitExpiry, type Reason } from '../../context/destroy.ts'
 import { ownership, readExpiry } from '../../context/ownership.ts'
@@ -15,9 +18,6 @@ import type { Script } from '../../platform/nodes/node-runner.ts'
 import { anySignal } from '../../runtime/any-signal.ts'
 import { describeError, firstLineOf, messageOf, UserError } from '../../runtime/errors.ts'
 import { settingOf, step, thisStep } from '../../runtime/next-step.ts'
-import { hybridNodes } from '../leftovers/access.ts'
-import { type Found, findAll, tagFound } from '../leftovers/find-resources.ts'
-import { tryFindHold } from '../leftovers/holds.ts'
 
 /**
  * Gives the cluster the expiry that the run asks for, or a later one if it would expire during the run.
@@ -98,13 +98,13 @@ export async function withExpiryExtended(context: Context, work: () => Promise<v
     log.warning(
       `ttl has no effect, because ${spec.clusterName} is protected and never expires. To let it expire, set ${settingOf('protect', false)} too`,
     )
-  const watch = async () => {
-    while (
-      await clock.sleep(margin / 3, signal).then(
-        () => !signal.aborted,
-        () => false,
-      )
+  const sleepUntilNextCheck = () =>
+    clock.sleep(margin / 3, signal).then(
+      () => !signal.aborted,
+      () => false,
     )
+  const watch = async () => {
+    while (await sleepUntilNextCheck())
       if (expiresAt - clock.now() < margin)
         expiresAt = await ensureExpiry({ ...context, signal }).catch((error: unknown) => {
           if (!signal.aborted) log.warning(`the expiry could not be changed: ${firstLineOf(error)}`)
@@ -157,7 +157,7 @@ export async function keepUntil(
     context,
     viewOf(context.spec.clusterName, found),
   )
-  // Somebody may have edited tags, and then that of a machine says nothing about its timer.
+  // Somebody may have edited the tags, and then a machine's tag says nothing about its timer.
   const suspected = staleTimer ?? (disagreement ? earliestExpiry : undefined)
   const due = allNodes(await context.nodes()).filter(
     (node) => sourceOf(node).hasTimers && (node.expiresAt !== move.to || suspected),
@@ -169,8 +169,9 @@ export async function keepUntil(
   // A tag set by hand may hold the cluster for longer.
   const missed = await moveTimers(context, due, permit.script(heldUntil))
   await tagAllBut(idsOf(missed))
-  // These would look moved. With an earlier tag, `list` warns, and the run that starts them moves their timers.
-  // A machine whose timer doesn't wait after a boot is then refused, which takes more than a suspicion.
+  // A missed machine whose tag already has the new expiry would look as if its timer had moved. It gets an
+  // earlier tag, so that `list` warns and the run that starts it moves its timer. That run would refuse a
+  // machine whose timer doesn't wait after a boot, so such a one is only tagged if a timer is known to be stale.
   const hidden = idsOf(missed.filter((node) => node.expiresAt === move.to && (node.timerWaits || staleTimer)))
   if (suspected && suspected < move.to && hidden.length)
     await tag((id) => hidden.includes(id), permitExpiry({ from: suspected, to: suspected }).tags)
@@ -195,7 +196,7 @@ export async function moveTimers(
   }
 }
 
-/** The timer of a stopped machine is moved by the run that starts it. */
+/** A message about the running machines that were missed. A stopped one's timer is moved by the run that starts it. */
 export function describeMissed(missed: readonly ClusterNode[]): string[] {
   const silent = missed.filter(({ state }) => state === 'running').map(({ name }) => name)
   return silent.length

@@ -1,6 +1,6 @@
 import type { Context } from '../../context/context.ts'
 import { retryUntilVisible } from '../../context/retry-until-visible.ts'
-import { PULL_REQUEST_PREFIX } from '../../decisions/setup/repository.ts'
+import { PULL_REQUEST_PREFIX } from '../../decisions/permissions/repository.ts'
 import { NEVER } from '../../decisions/state/expiry.ts'
 import {
   allNodes,
@@ -132,7 +132,7 @@ async function protect(context: Ec2Context, nodes: readonly ClusterNode[]): Prom
   return { missing: gaps.join(', and '), remedy: describeRemedy(refused) }
 }
 
-/** A refusal loses nothing, and is only a warning. @param stops whether a shutdown should still only stop the machines */
+/** Lifts our protection. A refusal loses nothing, so it only warns. @param stops whether a shutdown should still only stop the machines */
 async function unprotect(context: Ec2Context, nodes: readonly ClusterNode[], stops: boolean): Promise<void> {
   const { ec2 } = context.aws
   const marked = nodes.filter((node) => (stops ? isLockedByUs(node) : node.protection))

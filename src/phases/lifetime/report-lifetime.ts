@@ -12,11 +12,12 @@ export function reportLifetime({ changes, clock, log, spec: { clusterName: clust
     )
   if (to === NEVER || from === undefined || to === undefined) return
   const before = `${cluster} ${describeFormerEnd(from, clock.now())}`
-  if (lifetime === 'unconfirmed')
+  if (lifetime === 'unconfirmed') {
+    const unchanged = from === UNLIMITED ? 'still never expires' : `still expires at ${timeTag(from)}`
     log.warning(
-      `${cluster} ${from === UNLIMITED ? 'still never expires' : `still expires at ${timeTag(from)}`}, because ttl doesn’t shorten the life of a running cluster. To end it earlier, run ${thisStep()} again with ${settingOf('confirm', cluster)}`,
+      `${cluster} ${unchanged}, because ttl doesn’t shorten the life of a running cluster. To end it earlier, run ${thisStep()} again with ${settingOf('confirm', cluster)}`,
     )
-  else if (to === UNLIMITED && from !== to) log.notice(`${before}. It has no ttl, so it never expires`)
+  } else if (to === UNLIMITED && from !== to) log.notice(`${before}. It has no ttl, so it never expires`)
   else if (to < from) log.warning(`${before}. With the new ttl, it expires earlier, at ${timeTag(to)}`)
   else if (to > from) log.notice(`${before}. With the new ttl, it expires at ${timeTag(to)}`)
 }

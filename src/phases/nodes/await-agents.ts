@@ -31,8 +31,8 @@ export function awaitRegistered(context: Context, agents: readonly ClusterNode[]
   return awaitJoins(context, agents, {
     what,
     late: 'did not register',
-    probe: async (own, nodes, withinSeconds) =>
-      (await findUnregistered(own, nodes, withinSeconds)).map(({ node, status }) => ({
+    probe: async (probeContext, nodes, withinSeconds) =>
+      (await findUnregistered(probeContext, nodes, withinSeconds)).map(({ node, status }) => ({
         ...{ ...status, node, wasMember: status.joined },
         ...{ lacks: '', crash: '', crashes: [] },
       })),

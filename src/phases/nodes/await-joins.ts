@@ -23,14 +23,14 @@ export interface Joining {
   probe(context: Context, nodes: readonly ClusterNode[], withinSeconds: number): Promise<Unjoined[]>
 }
 
-/** Most joins that the simulation or a restart brings are over before. */
+/** Most joins in the simulation or after a restart finish sooner, and so are never inspected. */
 const FIRST_LOOK_MS = 10_000
 const LOOK_EVERY_MS = 4000
-/** An error without a known cause is part of most starts. */
+/** Most starts log some error without a known cause, so the progress line only quotes one that lasts. */
 const QUOTE_AFTER_SECONDS = 90
 
 /**
- * Waits until nodes of one role have joined. Meanwhile it asks those that take long what hinders them, which never delays the others.
+ * Waits until nodes of one role have joined. Meanwhile it inspects the slow ones for obstacles, without delaying the others.
  * @throws UserError with the cause and its evidence, or AggregateError for several causes: as soon as one is certain, else at the deadline
  */
 export async function awaitJoins(
@@ -46,18 +46,21 @@ export async function awaitJoins(
   let nextLookAt = clock.now() + FIRST_LOOK_MS
   const nodesOf = (some: readonly Unjoined[]) => some.map(({ node }) => node)
 
-  async function round(secondsLeft: number, own: Context) {
+  async function round(secondsLeft: number, timed: Context) {
     const done = new AbortController()
     const isDue = clock.now() >= nextLookAt
-    const looking = isDue && inspectJoins(own, nodesOf(missing), anySignal(context.signal, done.signal))
+    const looking = isDue && inspectJoins(timed, nodesOf(missing), anySignal(context.signal, done.signal))
     try {
       const troubles = missing.filter(({ isSuspicious }) => isSuspicious)
-      const unjoined = await probe(own, nodesOf(missing), secondsToProbe(secondsLeft, troubles))
+      const unjoined = await probe(timed, nodesOf(missing), secondsToProbe(secondsLeft, troubles))
       if (!unjoined.length) return { done: undefined }
       const isFirstCrash = !look && unjoined.some(({ restarts }) => restarts >= MIN_EXITS)
-      const fresh = await (looking || (isFirstCrash && inspectJoins(own, nodesOf(unjoined))))
-      if (fresh) [look, nextLookAt] = [fresh, fresh.from + LOOK_EVERY_MS]
-      missing = unjoined.map((one) => judge(one, look))
+      const fresh = await (looking || (isFirstCrash && inspectJoins(timed, nodesOf(unjoined))))
+      if (fresh) {
+        look = fresh
+        nextLookAt = fresh.from + LOOK_EVERY_MS
+      }
+      missing = unjoined.map((status) => judge(status, look))
       hasAnswers = true
     } finally {
       done.abort()
@@ -68,10 +71,10 @@ export async function awaitJoins(
   }
 
   function failure(failed: readonly JoinDiagnosis[], how: string): Error {
-    const isOut = (name: string) => missing.some(({ node }) => node.name === name)
+    const isMissing = (name: string) => missing.some(({ node }) => node.name === name)
     const othersRun = compact([
       look?.servers.some(({ works }) => works) && 'server',
-      look?.agents.some((name) => !isOut(name)) && 'agent',
+      look?.agents.some((name) => !isMissing(name)) && 'agent',
     ])
     return joinFailure(context, failed, {
       what: how,
@@ -93,13 +96,13 @@ const UNSEEN = { lacks: '', restarts: 0, wasMember: false, crash: '', crashes: [
 interface Judged extends JoinDiagnosis {
   /** Whether waiting is pointless. */
   readonly isCertain: boolean
-  /** Whether it soon may be, so that the next look is worth a hurry. */
+  /** Whether waiting may soon be pointless, so that the next probe should be short. */
   readonly isSuspicious: boolean
   /** For a line of progress; empty during a normal start. */
   readonly reason: string
 }
 
-/** Follows the nodes of one wait. */
+/** A function that judges a node. It remembers earlier crashes and obstacles, so each wait needs its own. */
 function createJudge(context: Context): (unjoined: Unjoined, look: Look | undefined) => Judged {
   const [findCertain, secondsSeen] = [watchCrashes(), watchObstacles()]
   return (unjoined, look) => {
@@ -110,7 +113,7 @@ function createJudge(context: Context): (unjoined: Unjoined, look: Look | undefi
     const { cause, evidence, patience } = diagnosis.obstacle
     const isInspected = look?.inspections.has(node.name)
     const seconds = look && isInspected ? secondsSeen(node.name, found.obstacle, look) : 0
-    // A node that is not among those inspected gets its turn.
+    // If only other nodes were inspected, the verdict waits for this one's turn.
     const isDecided = isInspected || look?.inspections.size === 0 || Boolean(crashed)
     return {
       ...diagnosis,
@@ -122,13 +125,13 @@ function createJudge(context: Context): (unjoined: Unjoined, look: Look | undefi
   }
 }
 
-/** Those that are certain to fail, and those that have the same cause so far. */
+/** The nodes that are certain to fail, and those that so far show the same cause as one of them. */
 function certainOf(missing: readonly Judged[]): Judged[] {
   const causes = new Set(missing.flatMap(({ isCertain, obstacle }) => (isCertain && obstacle.cause) || []))
   return missing.filter(({ isCertain, obstacle }) => isCertain || causes.has(obstacle.cause))
 }
 
-/** A wait for servers has their names in its title. */
+/** The missing nodes by state. If all awaited servers are in one state it omits their names, which the wait's title has. */
 function describeProgress(missing: readonly Judged[], awaited: number): string {
   const groups = groupBy(missing, ({ lacks, reason }) => compact([lacks, redactSecrets(reason)]).join(': '))
   const areAlike = groups.size === 1 && missing.length === awaited && missing[0]?.lacks

@@ -86,7 +86,7 @@ export const isUp = ({ unit }: { unit: string }) => unit === 'active'
 /** systemd no longer restarts the unit. Static pods outlive it, so etcd and the API server may still run. */
 export const isDown = ({ unit }: { unit: string }) => unit === 'inactive' || unit === 'failed'
 
-/** What a server still lacks to be a cluster member, in the order in which it comes. */
+/** The first thing that a server still lacks to be a cluster member, in the order of a normal start. */
 function missingOf(status: ServerStatus): string {
   if (isDown(status) || status.voter) return `rke2-server is ${status.unit}`
   if (!status.etcd) return 'its etcd does not respond yet'

@@ -44,10 +44,9 @@ export async function awaitReady(
     },
   })
   const [first] = answersOf(await runner.run(ready(), nodes))
-  log.info(
-    `${pluralizeAll(nodes.length, 'machine')} ${nodes.length === 1 ? 'responds' : 'respond'} over SSM${first ? ` (${first.os}, ${first.arch})` : ''}`,
-    nodesAre('online', nodes),
-  )
+  const respond = nodes.length === 1 ? 'responds' : 'respond'
+  const system = first ? ` (${first.os}, ${first.arch})` : ''
+  log.info(`${pluralizeAll(nodes.length, 'machine')} ${respond} over SSM${system}`, nodesAre('online', nodes))
 }
 
 function describeBaked(images: readonly Image[]): string {
@@ -73,13 +72,13 @@ export function settledNodes(context: Context, roles: readonly Role[]): Promise<
     next: onAws('Check the instances in the EC2 console.'),
     probe: async (secondsLeft) => {
       const nodes = await context.nodes()
-      // A run that knows the cluster's settings has the numbers. Otherwise tags first: a later step often doesn't repeat these inputs.
+      // A run that knows the cluster's settings has the numbers. Otherwise prefer the tags: a later step often doesn't repeat these inputs.
       const { servers, agents } = (changes ? undefined : wantedOf(nodes)) ?? spec
       const wanted = { server: servers, agent: agents }
-      const of = { server: nodes.servers, agent: nodes.agents }
+      const found = { server: nodes.servers, agent: nodes.agents }
       const missing = roles.flatMap((role) => [
-        ...(of[role].length < wanted[role] ? [pluralize(wanted[role] - of[role].length, role)] : []),
-        ...of[role].filter(({ state }) => state === 'pending').map(({ name }) => name),
+        ...(found[role].length < wanted[role] ? [pluralize(wanted[role] - found[role].length, role)] : []),
+        ...found[role].filter(({ state }) => state === 'pending').map(({ name }) => name),
       ])
       return missing.length && secondsLeft > 0 ? { notYet: missing.join(', ') } : { done: nodes }
     },

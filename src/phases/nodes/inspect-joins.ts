@@ -23,7 +23,7 @@ export interface Unjoined {
   readonly tail: string
 }
 
-/** What one look at some nodes has found. */
+/** The result of one round of inspections of nodes that have not joined. */
 export interface Look {
   readonly servers: Join['servers']
   /** The names of all agents. */
@@ -39,7 +39,8 @@ export interface Look {
 const SCRIPT_MS = 20_000
 
 /**
- * Asks the first 50 of these nodes why they have not joined: a thousand fail in only a few ways. Never throws, as a join doesn't depend on it.
+ * Asks the first 50 of these nodes why they have not joined. That is enough, as even a thousand nodes fail in
+ * only a few ways. Never throws, because a join doesn't depend on it.
  * @param nodes all that have not joined, of one role
  */
 export async function inspectJoins(

@@ -1,3 +1,4 @@
+import { assertSettingsKnown } from '../../actions/provision-nodes/validate-for-version.ts'
 import type { Context } from '../../context/context.ts'
 import { ensureAgentToken } from '../../context/ensure-agent-token.ts'
 import { ownerTags } from '../../context/ownership.ts'
@@ -11,7 +12,6 @@ import { artifactsUrl } from '../../decisions/values/version.ts'
 import { ensureSecret, readSecret, replaceSecret } from '../../platform/aws/parameters.ts'
 import { answersOf } from '../../platform/nodes/node-failure.ts'
 import { installRke2, writePolicies } from '../../platform/nodes/scripts.ts'
-import { assertSettingsKnown } from '../choose/validate-for-version.ts'
 import { setUpNodes } from './set-up-nodes.ts'
 
 /**

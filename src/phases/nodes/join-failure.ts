@@ -23,13 +23,13 @@ import type { Look, Unjoined } from './inspect-joins.ts'
 /** A node that has not joined, with the reason. */
 export interface JoinDiagnosis extends Unjoined {
   readonly obstacle: JoinObstacle
-  /** What was looked at, and is in order. */
+  /** The possible causes that were checked and ruled out. */
   readonly ruledOut: string
   /** The part of the control plane that is certain to go on crashing. */
   readonly crashed?: Crash | undefined
 }
 
-/** Finds the obstacle of a node in the last look, or else in the end of its journal. */
+/** The node with its obstacle, found in the latest inspection or else guessed from the end of its journal. */
 export function diagnose({ spec }: Context, unjoined: Unjoined, look: Look | undefined): JoinDiagnosis {
   const { node } = unjoined
   const inspection = look?.inspections.get(node.name)
@@ -45,7 +45,7 @@ export function diagnose({ spec }: Context, unjoined: Unjoined, look: Look | und
   }
 }
 
-/** A crash that nothing else explains. */
+/** The diagnosis with the crash as its obstacle, unless the machine or its network is already at fault. */
 export function withCrash(diagnosis: JoinDiagnosis, crashed: Crash): JoinDiagnosis {
   if (diagnosis.obstacle.isOfMachine) return diagnosis
   const known = findCause(crashed.reason)
@@ -56,13 +56,22 @@ export function withCrash(diagnosis: JoinDiagnosis, crashed: Crash): JoinDiagnos
   return { ...diagnosis, crashed, obstacle: { cause, evidence, change: known?.change, patience: 0 } }
 }
 
-// More causes than these follow from one another.
+// Any further causes are likely consequences of the first ones.
 const MAX_ERRORS = 3
+
+/**
+ * A key that is equal for nodes which can share one error. A cause with a known remedy is specific enough.
+ * Otherwise the evidence must match too, apart from words with digits, such as addresses, times and IDs.
+ */
+function failureKey({ obstacle: { cause, change: remedy, evidence }, lacks }: JoinDiagnosis): string {
+  if (remedy) return cause
+  return [cause, lacks, evidence[0]?.replaceAll(/\w*\d\w*/g, '0')].join()
+}
 
 /**
  * One error for each cause: its nodes, the evidence and the next step. Logs the end of a journal for each.
  * @param what such as `did not register within 600 s`
- * @param othersRun the roles of which other nodes work
+ * @param othersRun the roles in which at least one other node works
  * @param unasked further nodes that have not joined, and were not inspected
  */
 export function joinFailure(
@@ -74,19 +83,15 @@ export function joinFailure(
     unasked,
   }: { what: string; othersRun: readonly string[]; unasked: readonly ClusterNode[] },
 ): Error {
-  const keyOf = ({ obstacle: { cause, change, evidence }, lacks }: JoinDiagnosis) =>
-    change ? cause : [cause, lacks, evidence[0]?.replaceAll(/\w*\d\w*/g, '0')].join()
-  const groups = [...groupBy(failed, keyOf).values()]
-  const errors = groups.slice(0, MAX_ERRORS).map((group) => {
+  const groups = [...groupBy(failed, failureKey).values()]
+  const errors: UserError[] = []
+  for (const group of groups.slice(0, MAX_ERRORS)) {
     const [first] = group
     const names = formatNames(group.map(({ node }) => node.name))
-    if (first.tail.trim())
-      context.log.info(
-        `The end of RKE2’s log on ${first.node.name}\n${redactSecrets(first.tail.trim())}`,
-        EXCERPT,
-      )
-    return toError(first, { names, what, concerns: concernsOf(context, first, othersRun) })
-  })
+    const tail = first.tail.trim()
+    if (tail) context.log.info(`The end of RKE2’s log on ${first.node.name}\n${redactSecrets(tail)}`, EXCERPT)
+    errors.push(toError(first, { names, what, concerns: concernsOf(context, first, othersRun) }))
+  }
   const more = groups.slice(MAX_ERRORS).flatMap((group) => group.map(({ node }) => node.name))
   if (more.length) errors.push(new UserError(`${formatNames(more)} also ${what}`, { code: 'more-failures' }))
   if (unasked.length)
@@ -95,32 +100,33 @@ export function joinFailure(
         code: 'more-failures',
       }),
     )
-  const [only, second] = errors
-  return only && !second ? only : new AggregateError(errors)
+  const [firstError] = errors
+  return firstError && errors.length === 1 ? firstError : new AggregateError(errors)
 }
 
 function toError(
   { obstacle, lacks, ruledOut, crashed }: JoinDiagnosis,
   { names, what, concerns }: { names: string; what: string; concerns: readonly Concern[] | undefined },
 ): UserError {
-  const { cause, change } = obstacle
+  const { cause, change: remedy } = obstacle
   const evidence = obstacle.evidence.map(redactSecrets)
   const because = cause ? `: ${cause}` : lacks && `, still missing: ${lacks}`
-  const lines = compact([...evidence, !change && ruledOut && `Ruled out: ${ruledOut}`])
-  return new UserError(
-    `${names} ${what}${because}\n${indent(lines.join('\n') || 'RKE2 has logged no error')}`,
-    {
-      code: crashed || cause === 'the kubelet keeps exiting' ? 'component-crashes' : 'node-failed',
-      brief: change ? `${names}: ${cause}` : compact([`${names} ${what}`, evidence[0]]).join(': '),
-      hint: change
-        ? `${upperFirst(change)}${obstacle.isOfMachine ? ` Then run ${thisStep()} again.` : ''}`
-        : `For all logs, run ${step('node-logs')}.`,
-      concerns,
-    },
-  )
+  const lines = compact([...evidence, !remedy && ruledOut && `Ruled out: ${ruledOut}`])
+  const details = indent(lines.join('\n') || 'RKE2 has logged no error')
+  const rerun = obstacle.isOfMachine ? ` Then run ${thisStep()} again.` : ''
+  return new UserError(`${names} ${what}${because}\n${details}`, {
+    code: crashed || cause === 'the kubelet keeps exiting' ? 'component-crashes' : 'node-failed',
+    brief: remedy ? `${names}: ${cause}` : compact([`${names} ${what}`, evidence[0]]).join(': '),
+    hint: remedy ? `${upperFirst(remedy)}${rerun}` : `For all logs, run ${step('node-logs')}.`,
+    concerns,
+  })
 }
 
-/** A setting with which other nodes run is only a suspect if the evidence names it. */
+/**
+ * The components whose settings may have caused the failure.
+ * - `undefined`: the machine is at fault, so no setting is a suspect.
+ * - `[]`: other nodes run with the same settings, so a setting is only a suspect if the evidence quotes it.
+ */
 function concernsOf(
   { changes }: Context,
   { node, obstacle, crashed }: JoinDiagnosis,

@@ -41,8 +41,8 @@ async function holderOf(
   { name, address }: EtcdMember,
   servers: readonly Server[],
 ): Promise<string | undefined> {
-  const there = servers.find(({ privateIp }) => privateIp === address)
-  if (there) return there.probed?.empty ? undefined : `${there.name} has this address`
+  const atAddress = servers.find(({ privateIp }) => privateIp === address)
+  if (atAddress) return atAddress.probed?.empty ? undefined : `${atAddress.name} has this address`
   const vpcId = servers.find((server) => server.vpcId)?.vpcId
   if (vpcId) {
     const [holder] = await instancesWithAddress(aws.ec2, vpcId, [address])
@@ -79,15 +79,15 @@ async function findOrphaned(
   others: readonly OtherNode[],
   { vpcId, prefix = spec.clusterName }: ClusterNode,
 ): Promise<readonly OtherNode[]> {
-  const own = others.filter(({ name, address }) => address && isOwnName(prefix, name))
-  if (!vpcId || !own.length) return []
+  const candidates = others.filter(({ name, address }) => address && isOwnName(prefix, name))
+  if (!vpcId || !candidates.length) return []
   const found = await instancesWithAddress(
     aws.ec2,
     vpcId,
-    own.map(({ address }) => address),
+    candidates.map(({ address }) => address),
   )
   const taken = found.map(({ machine }) => machine.privateIp)
-  return own.filter(({ address }) => !taken.includes(address))
+  return candidates.filter(({ address }) => !taken.includes(address))
 }
 
 const isOwnName = (cluster: string, name: string) => {

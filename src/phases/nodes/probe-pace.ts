@@ -1,6 +1,6 @@
 // A probe waits on the node itself, which costs no API calls; then another Run Command is sent.
 const PROBE_SECONDS = 20
-// While something crashes, so that its next crash is seen soon.
+// Probes are shorter while something is crashing, so that its next crash is seen soon.
 const CRASH_PROBE_SECONDS = 5
 
 /** How long the next probe may take, so that the last one ends at the deadline. */

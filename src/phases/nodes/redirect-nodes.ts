@@ -45,13 +45,13 @@ export async function ensureLivingServers(context: Context, staying?: readonly C
   const servers = staying ?? nodes.servers.filter(isRunning)
   const agents = nodes.agents.filter(isRunning)
   const addresses = await addressesOf(context, servers)
-  const [ofServers, ofAgents] = await Promise.all([
+  const [serverOutcomes, agentOutcomes] = await Promise.all([
     runner.run(redirectServer(addresses), servers),
     runner.run(redirectAgent(addresses, { repair: false }), agents),
   ])
-  for (const failure of [...ofServers, ...ofAgents].flatMap(failureOf))
+  for (const failure of [...serverOutcomes, ...agentOutcomes].flatMap(failureOf))
     log.warning(`${failure.message}\nThe node may still have the address of a former server.`)
-  const restarted = agents.filter((_, at) => ofAgents[at]?.ok && ofAgents[at].answer.restarted)
+  const restarted = agents.filter((_, at) => agentOutcomes[at]?.ok && agentOutcomes[at].answer.restarted)
   if (!restarted.length) return
   log.info(
     `${listNodes(restarted)} knew none of the remaining servers, so RKE2 was restarted with ${addresses[0]}`,

@@ -13,10 +13,10 @@ const isWarmUp = ({ state, why }: ComponentProblem) =>
   state === 'unready' ||
   ((state === 'crashing' || state === 'blocked') && (mayPass(why) || why.endsWith(' not registered')))
 
-const lasts = (one: ComponentProblem) =>
-  one.state !== 'starting' && one.age >= (isWarmUp(one) ? WARM_UP_SECONDS : REPEATS_SECONDS)
+const outlastsStart = (problem: ComponentProblem) =>
+  problem.state !== 'starting' && problem.age >= (isWarmUp(problem) ? WARM_UP_SECONDS : REPEATS_SECONDS)
 
-export const describeCause = (one: ComponentProblem): string => redactSecrets(describeTrouble(one))
+export const describeCause = (problem: ComponentProblem): string => redactSecrets(describeTrouble(problem))
 
 export type ReportCauses = (troubles: readonly ComponentProblem[]) => void
 
@@ -24,9 +24,9 @@ export type ReportCauses = (troubles: readonly ComponentProblem[]) => void
 export function causeReporter(log: Log): ReportCauses {
   const reported = new Set<string>()
   return (troubles) => {
-    for (const one of troubles.filter(lasts)) {
-      const key = `${one.name} ${one.state}`
-      if (!reported.has(key)) log.info(`… ${describeCause(one)}`)
+    for (const problem of troubles.filter(outlastsStart)) {
+      const key = `${problem.name} ${problem.state}`
+      if (!reported.has(key)) log.info(`… ${describeCause(problem)}`)
       reported.add(key)
     }
   }

@@ -11,10 +11,11 @@ import { awaitCaHash, startAgents, startServers } from './start-joining.ts'
  */
 export async function startOthers(context: Context, first: ClusterNode): Promise<void> {
   const [balancer, nodes] = await Promise.all([context.balancer(), context.nodes()])
-  // The balancer on the user's own machines gets the first server when that is ready. Without a connection, a server exits.
-  const isLater = context.spec.join === 'serial' || balancer?.joinAddress !== undefined
+  // The balancer on the user's own machines only learns of the first server once that is ready, and a server that can't connect exits.
+  const serversStartLater = context.spec.join === 'serial' || balancer?.joinAddress !== undefined
   const isRunning = ({ state }: ClusterNode) => state === 'running'
-  const servers = isLater ? [] : nodes.servers.filter(({ name }) => name !== first.name).filter(isRunning)
+  const otherServers = nodes.servers.filter(({ name }) => name !== first.name)
+  const servers = serversStartLater ? [] : otherServers.filter(isRunning)
   const agents = nodes.agents.filter(isRunning)
   if (!servers.length && !agents.length) return
   const [caHash] = await runTogether(context, [

@@ -20,7 +20,7 @@ export async function ensureKubeconfig(context: Context, server: ClusterNode): P
     await storeKubeconfig(context, server, { replace: !api })
 }
 
-/** Stores the kubeconfig with the address of the load balancer or, without one, of this server. @param options replace: also if the server has stored the same before */
+/** Stores the kubeconfig with the address of the load balancer, or else of this server. With `replace`, even if the server has stored the same one before. */
 export async function storeKubeconfig(
   context: Context,
   server: ClusterNode,

@@ -1,4 +1,8 @@
-import { findEntryAddress, findRelays } from '../../features/local/platform/local-cloud-api.ts'
+import type { KnownSettings } from '../../decisions/settings/kept-settings.ts'
+import { findEntryAddress, findRelays } from '../../features/local/local-cloud-api.ts'
+import { withLocalMirror } from '../../features/local/local-mirror.ts'
+import { localFaults } from '../../features/local/local-settings.ts'
+import type { InputError } from '../../runtime/errors.ts'
 import type { Polling } from '../../runtime/wait-for.ts'
 import { type Account, currentAccount } from './account.ts'
 
@@ -28,6 +32,10 @@ export interface Cloud {
   findRelays?(host: string): Promise<Record<number, string>>
   /** The address of the node through which this machine reaches a cluster's Services of type LoadBalancer. */
   findEntryAddress?(cluster: string): Promise<string | undefined>
+  /** The settings that a later step of the job can't give a cluster on this cloud. */
+  findRefusedSettings?(chosen: KnownSettings): InputError[]
+  /** Points a run's inputs to the cloud's own mirror of RKE2's releases. */
+  readonly withMirror?: typeof withLocalMirror
 }
 
 const aws: Cloud = {
@@ -52,7 +60,9 @@ const localCloud = ({ region, endsWithJob }: NonNullable<Account['local']>, endp
   hasUnprovenHealthChecks: false,
   recoversFromOutages: false,
   endsWithJob,
+  ...(endsWithJob && { findRefusedSettings: (chosen) => localFaults(chosen, { isEmpty: false }) }),
   ...(endpoint && {
+    withMirror: withLocalMirror,
     findRelays: (host) => findRelays(endpoint, host),
     findEntryAddress: (cluster) => findEntryAddress(endpoint, cluster),
   }),

@@ -6,7 +6,7 @@ import {
   RunInstancesCommand,
 } from '@aws-sdk/client-ec2'
 import { accountHint } from '../../decisions/failures/account-refusals.ts'
-import { budgetHint } from '../../decisions/setup/budget.ts'
+import { budgetHint } from '../../decisions/permissions/budget.ts'
 import type { Tags } from '../../decisions/state/tags.ts'
 import { messageOf } from '../../runtime/errors.ts'
 import { awsCode } from './errors.ts'

@@ -1,6 +1,6 @@
 import { GetRoleCommand, paginateListRoles } from '@aws-sdk/client-iam'
-import { policySource } from '../../decisions/permissions/simulation.ts'
-import { setupRoleIn, setupTags } from '../../decisions/setup/repository.ts'
+import { policySource } from '../../decisions/permissions/policy-source.ts'
+import { setupRoleIn, setupTags } from '../../decisions/permissions/repository.ts'
 import type { Tags } from '../../decisions/state/tags.ts'
 import type { AwsClients } from './clients.ts'
 import { ignoreErrors } from './errors.ts'

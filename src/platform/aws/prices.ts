@@ -1,6 +1,12 @@
 import { type PricingClient, paginateGetProducts } from '@aws-sdk/client-pricing'
 import * as z from 'zod'
+import type { Charge } from '../../decisions/price/price.ts'
 import type { Rate } from '../../decisions/price/price-list.ts'
+import { priceListRegion } from '../../decisions/price/price-list.ts'
+import { UserError } from '../../runtime/errors.ts'
+import { type AwsClients, priceListClient } from './clients.ts'
+import { awsCode } from './errors.ts'
+import { describeFailedCall, isUnexpectedRefusal } from './fallback.ts'
 import { allPages } from './pages.ts'
 
 /** The fields of a price list entry that are used. AWS only documents the format by example, so most are optional. */
@@ -54,4 +60,46 @@ function pricesIn(entry: string, { unit, usageType }: Rate): number[] {
     .flatMap((offer) => Object.values(offer.priceDimensions))
     .filter((dimension) => dimension.unit === unit && (dimension.beginRange ?? '0') === '0')
     .map((dimension) => Number(dimension.pricePerUnit.USD ?? 0))
+}
+
+type KnownPrices = Map<string, Promise<number>>
+
+const pricesByRun = new WeakMap<AwsClients, KnownPrices>()
+
+/** A run that reports many clusters reads each price once. */
+export function knownPricesOf(aws: AwsClients): KnownPrices {
+  const known = pricesByRun.get(aws) ?? new Map()
+  pricesByRun.set(aws, known)
+  return known
+}
+
+type Price = (charges: readonly Charge[]) => Promise<(Charge & { usd: number })[]>
+
+export async function withPriceList<Result>(
+  region: string,
+  estimate: (price: Price) => Promise<Result>,
+  known: KnownPrices = new Map(),
+): Promise<Result | { readonly unknown: string }> {
+  const listRegion = priceListRegion(region)
+  if (!listRegion) return { unknown: `AWS has no price list in USD for ${region}` }
+  const pricing = priceListClient(listRegion)
+  const priced = async (charge: Charge) => {
+    const key = JSON.stringify({ ...charge.rate, usageType: charge.rate.usageType?.source })
+    const usd = known.get(key) ?? readPrice(pricing, charge.rate)
+    known.set(key, usd)
+    return { ...charge, usd: await usd }
+  }
+  try {
+    return await estimate((charges) => Promise.all(charges.map(priced)))
+  } catch (error) {
+    return { unknown: reasonOf(error), ...(isUnexpectedRefusal(error) && { isUnexpected: true }) }
+  }
+}
+
+function reasonOf(error: unknown): string {
+  if (awsCode(error) === 'AccessDenied')
+    return 'the role of this run may not read AWS’s price list: allow pricing:GetProducts'
+  // Our own errors say what is missing.
+  if (error instanceof UserError) return error.message
+  return `AWS’s price list cannot be read: ${describeFailedCall(error)}`
 }

@@ -1,6 +1,5 @@
 import type { Readable } from 'node:stream'
 import type { S3Location } from '../../decisions/values/s3-url.ts'
-import type { StoredFile } from '../../features/backups/decisions/backup-record.ts'
 import { UserError } from '../../runtime/errors.ts'
 import { bucketInput, bucketRegion, callS3, loadS3, retryS3, type S3Context } from './call-s3.ts'
 import { awsCode, ignoreErrors, isTransient } from './errors.ts'
@@ -72,4 +71,11 @@ export async function presignGet({ aws, log }: S3Context, location: S3Location, 
   const url = await presign(aws, bucketRegion(aws, location.bucket), location, seconds)
   log.secret(url)
   return url
+}
+
+export interface StoredFile {
+  readonly key: string
+  /** Milliseconds since the epoch. */
+  readonly modifiedAt: number
+  readonly bytes: number
 }

@@ -7,7 +7,7 @@ import {
   paginateSimulateCustomPolicy,
   paginateSimulatePrincipalPolicy,
 } from '@aws-sdk/client-iam'
-import { requestValues, type SimulatedRequest } from '../../decisions/permissions/simulation.ts'
+import { requestValues, type SimulatedRequest } from '../../decisions/permissions/simulated-request.ts'
 import { tagKeys } from '../../decisions/state/tags.ts'
 import { systemClock } from '../../runtime/clock.ts'
 import { ignoreErrors } from './errors.ts'

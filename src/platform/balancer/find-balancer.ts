@@ -4,12 +4,7 @@ import type { ClusterNode } from '../../decisions/state/nodes.ts'
 import type { AwsClients } from '../aws/clients.ts'
 import type { Balancer, BalancerState } from './balancer.ts'
 import { findLoadBalancer, findNetworkBalancer, privateAddresses } from './network-balancer.ts'
-import { findPair } from './pair.ts'
 import { releaseTarget, targetGroupsOn, targetHealth } from './target-groups.ts'
-
-/** The load balancer of a cluster; undefined if it has none. */
-export const findBalancer = async (aws: AwsClients, cluster: string): Promise<Balancer | undefined> =>
-  (await findNlb(aws, cluster)) ?? (await findPair(aws, cluster))
 
 /** The network load balancer that provision-nodes creates. It has its own health checks, and needs minutes before it accepts connections. */
 export async function findNlb({ elb }: AwsClients, cluster: string): Promise<Balancer | undefined> {

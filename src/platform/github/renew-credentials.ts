@@ -1,6 +1,6 @@
 import * as z from 'zod'
-import { policySource } from '../../decisions/permissions/simulation.ts'
-import { setupRoleIn } from '../../decisions/setup/repository.ts'
+import { policySource } from '../../decisions/permissions/policy-source.ts'
+import { setupRoleIn } from '../../decisions/permissions/repository.ts'
 import { systemClock } from '../../runtime/clock.ts'
 import { firstLineOf, messageOf, UserError } from '../../runtime/errors.ts'
 import { fetchWithRetry } from '../../runtime/http-request.ts'

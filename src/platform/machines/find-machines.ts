@@ -1,7 +1,10 @@
 import { type ClusterNode, isOwnMachine } from '../../decisions/state/nodes.ts'
-import { ownMachines } from '../../features/own-machines/platform/own-machines.ts'
+import { ownMachines } from '../../features/own-machines/own-machines.ts'
+import { findPair } from '../../features/own-machines/pair.ts'
 import type { AwsClients } from '../aws/clients.ts'
 import { findOwnMachines } from '../aws/hybrid-nodes.ts'
+import type { Balancer } from '../balancer/balancer.ts'
+import { findNlb } from '../balancer/find-balancer.ts'
 import { ec2Machines } from './ec2.ts'
 import type { MachineSource } from './machine-source.ts'
 
@@ -23,3 +26,7 @@ export const findSource = async (
   { ssm }: Pick<AwsClients, 'ssm'>,
   cluster: string,
 ): Promise<MachineSource> => ((await findOwnMachines(ssm, cluster)).length ? ownMachines : ec2Machines)
+
+/** The load balancer of a cluster; undefined if it has none. */
+export const findBalancer = async (aws: AwsClients, cluster: string): Promise<Balancer | undefined> =>
+  (await findNlb(aws, cluster)) ?? (await findPair(aws, cluster))

@@ -1,7 +1,6 @@
-import adaptCopy from '../../features/saves/platform/scripts/adapt-copy.sh'
 import { exportLines } from '../../runtime/quote.ts'
 import { linkShell } from './lib/link.ts'
-import boot from './scripts/boot/boot.sh'
+import boot from './scripts/rke2/boot.sh'
 
 // EC2's limit, before base64.
 const MAX_USER_DATA = 16_384
@@ -19,18 +18,8 @@ export function bootScript(options: { version: string; artifactsUrl: string; exp
   )
 }
 
-/** User data of a machine from a saved cluster: replaces the `keys` of RKE2's configuration by `config`, and starts it. */
-export function copyBootScript(options: {
-  keys: readonly string[]
-  config: string
-  expiresAt: number
-}): string {
-  const settings = { KEYS: options.keys.join(' '), CONFIG: options.config }
-  return userData(adaptCopy, settings, options.expiresAt)
-}
-
 /** @param installer shell code that defines `install_rke2` */
-function userData(installer: string, own: Record<string, string>, expiresAt: number): string {
+export function userData(installer: string, own: Record<string, string>, expiresAt: number): string {
   const settings = exportLines({ ...own, EXPIRES_AT: String(Math.ceil(expiresAt / 1000)) })
   const body = linkShell(`${installer}\n${boot}`)
   const text = `#!/usr/bin/env bash\n${settings}\n${body}`

@@ -1,6 +1,6 @@
 import { deflateSync } from 'node:zlib'
 import * as z from 'zod'
-import { linkPython, linkShell, type Siblings } from './lib/link.ts'
+import { type Library, linkPython, linkShell } from './lib/link.ts'
 import type { Script } from './node-runner.ts'
 
 // Scripts that only read, or only write files, take seconds. The rest is reserve for a node under load.
@@ -11,7 +11,7 @@ export const STOP_SECONDS = 180
 
 type Defaulted = 'settings' | 'timeoutSeconds'
 export type Definition<Answer> = Omit<Script<Answer>, Defaulted> &
-  Partial<Pick<Script<Answer>, Defaulted>> & { siblings?: Siblings }
+  Partial<Pick<Script<Answer>, Defaulted>> & { siblings?: Library }
 
 /** A script for nodes, with the type of its answer taken from its schema. By default it has no settings, and may take two minutes. */
 export const defineScript = <Answer>({
@@ -26,22 +26,30 @@ export const defineScript = <Answer>({
   timeoutSeconds,
 })
 
+/** Older programs are fragments that use each other's names. */
+const joinPython = (programs: string | readonly string[]) => [programs].flat().join('\n')
+
 /**
  * Defines a shell function that runs Python code with the function's arguments. Several programs are joined into one.
  * Without a locale, Python 3.6 takes files, pipes and settings for ASCII. Later versions set this locale themselves (PEP 538).
  */
 export const pythonFunction = (name: string, ...programs: readonly string[]): string =>
-  `${name}() {\n  env LC_CTYPE=C.UTF-8 python3 -IS - "$@" <<'END_OF_PYTHON'\n${linkPython(programs.join('\n'))}\nEND_OF_PYTHON\n}\n`
+  `${name}() {\n  env LC_CTYPE=C.UTF-8 python3 -IS - "$@" <<'END_OF_PYTHON'\n${linkPython(joinPython(programs))}\nEND_OF_PYTHON\n}\n`
 
 /** The body of a script that is one Python program, which answers with `node.answer`. */
-export const pythonProgram = (source: string): string => `${pythonFunction('program', source)}program`
+export const pythonProgram = (...programs: readonly string[]): string =>
+  `${pythonFunction('program', ...programs)}program`
 
 // Waits send the same program again and again.
 const compressed = new Map<string, string>()
 
-/** A Python program with its modules, for one that would otherwise be too long for Run Command. */
-export function compressPython(source: string): string {
-  const packed = compressed.get(source) ?? deflateSync(linkPython(source)).toString('base64')
+/**
+ * A Python program with its modules, for one that would otherwise be too long for Run Command.
+ * @param ownModules those that a feature adds to `lib`
+ */
+export function compressPython(programs: string | readonly string[], ownModules?: Library): string {
+  const source = joinPython(programs)
+  const packed = compressed.get(source) ?? deflateSync(linkPython(source, ownModules)).toString('base64')
   compressed.set(source, packed)
   return `import base64, zlib\nexec(zlib.decompress(base64.b64decode('${packed}')))`
 }

@@ -1,6 +1,6 @@
 import * as z from 'zod'
 import { defineScript } from './define-script.ts'
-import moveExpiryBody from './scripts/expiry/move-expiry.sh'
+import moveExpiryBody from './scripts/shared/move-expiry.sh'
 
 /** Changes when the machine stops itself. `expiresAt` is in milliseconds since the epoch. */
 export const moveExpiry = (expiresAt: number) =>

@@ -1,5 +1,6 @@
 import * as z from 'zod'
 import { defineScript, pythonProgram, STOP_SECONDS } from './define-script.ts'
+import setAsideMemberBody from './scripts/kubernetes/set-aside-member.sh'
 import addServerNameBody from './scripts/rke2/add-server-name.sh'
 import findRecordsBody from './scripts/rke2/find-records.py'
 import readTokensBody from './scripts/rke2/read-tokens.sh'
@@ -71,4 +72,13 @@ export const redirectServer = (addresses: readonly string[]) =>
     body: redirectServerBody,
     settings: { SERVERS: addresses.join(' ') },
     answer: z.object({ changed: z.boolean() }),
+  })
+
+/** Moves the database of a server aside if etcd has removed its member. `moved` is the new path, or empty. */
+export const setAsideMember = () =>
+  defineScript({
+    name: 'set-aside-member',
+    body: setAsideMemberBody,
+    answer: z.object({ moved: z.string() }),
+    timeoutSeconds: 180,
   })

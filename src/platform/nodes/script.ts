@@ -1,5 +1,5 @@
 import { exportLines } from '../../runtime/quote.ts'
-import { withoutComments } from './lib/link.ts'
+import { withoutComments } from './lib/without-comments.ts'
 import type { Script } from './node-runner.ts'
 import prelude from './scripts/shared/prelude.sh'
 

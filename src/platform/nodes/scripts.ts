@@ -2,13 +2,10 @@ import * as z from 'zod'
 import { crashList } from '../../decisions/failures/crash-loop.ts'
 import { LIFETIME_KEYS, type Tags } from '../../decisions/state/tags.ts'
 import { compressPython, defineScript, pythonFunction, pythonProgram } from './define-script.ts'
-import { linkShell } from './lib/link.ts'
-import { withoutComments } from './lib/parameter-store.ts'
+import { withoutComments } from './lib/without-comments.ts'
 import type { NodeAddress } from './node-runner.ts'
 import { preparationFor } from './prepare-machine.ts'
 import deleteNodesBody from './scripts/kubernetes/delete-nodes.sh'
-import listTroubles from './scripts/logs/list-troubles.py'
-import nodeLogsBody from './scripts/logs/node-logs.sh'
 import awaitAgentBody from './scripts/rke2/await-agent.sh'
 import awaitServerProgram from './scripts/rke2/await-server.py'
 import awaitServerBody from './scripts/rke2/await-server.sh'
@@ -23,6 +20,8 @@ import serverCaHashBody from './scripts/rke2/server-ca-hash.sh'
 import startFirstServerBody from './scripts/rke2/start-first-server.sh'
 import startServerBody from './scripts/rke2/start-server.sh'
 import writeFilesBody from './scripts/rke2/write-files.sh'
+import listTroubles from './scripts/shared/list-troubles.py'
+import nodeLogsBody from './scripts/shared/node-logs.sh'
 
 /** A secret that a server stores. */
 export interface Published {
@@ -137,7 +136,7 @@ export const startFirstServer = (options: FirstServer) =>
   defineScript({
     name: 'start-first-server',
     // Compressed, as users' settings get the rest of this command.
-    body: `${pythonFunction('preset_charts', compressPython(presetCharts))}${withoutComments(linkShell(startFirstServerBody))}`,
+    body: `${pythonFunction('preset_charts', compressPython(presetCharts))}${withoutComments(startFirstServerBody)}`,
     answer: started,
     settings: {
       ...configuredSettings([options.node], options),

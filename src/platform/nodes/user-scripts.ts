@@ -5,10 +5,10 @@ import { interpreterOf } from '../../decisions/values/script.ts'
 import { defineScript, pythonFunction } from './define-script.ts'
 import { filePart } from './file-parts.ts'
 import type { NodeAddress } from './node-runner.ts'
-import execProgram from './scripts/exec/exec.py'
-import execBody from './scripts/exec/exec.sh'
-import nodeSetupProgram from './scripts/exec/node-setup.py'
-import nodeSetupBody from './scripts/exec/node-setup.sh'
+import execProgram from './scripts/shared/exec.py'
+import execBody from './scripts/shared/exec.sh'
+import nodeSetupProgram from './scripts/shared/node-setup.py'
+import nodeSetupBody from './scripts/shared/node-setup.sh'
 
 /** What lib/command.py runs. */
 export interface CommandRequest {

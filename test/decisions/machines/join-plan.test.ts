@@ -102,6 +102,14 @@ test('no new server joins while a voter’s machine is stopped', () => {
   expect(namesOf(plan)).toMatch(/a-server-3 is an etcd voter, but its machine is stopped/)
 })
 
+test('each voter whose machine is not running is named with its own state', () => {
+  const members = [1, 2, 3, 4, 5].map((index) => member(index))
+  const running = [1, 2, 3].map((index) => up(index, members))
+  const plan = joinPlan([...running, down(6)], [stopped(4), { ...stopped(5), state: 'stopping' }], 'parallel')
+  expect(namesOf(plan)).toMatch(/a-server-4 is an etcd voter, but its machine is stopped/)
+  expect(namesOf(plan)).toMatch(/a-server-5 is an etcd voter, but its machine is stopping/)
+})
+
 test('returning voters start before new servers', () => {
   const members = [member(1), member(2)]
   const plan = joinPlan([up(1, members), down(2), down(3)], [], 'parallel')

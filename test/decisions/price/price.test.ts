@@ -1,9 +1,9 @@
 import { expect, test } from '@jest/globals'
 import type { MachineRequest } from '../../../src/decisions/machines/plan.ts'
-import { chargesSoFar, endByTimer, unknownMachines } from '../../../src/decisions/price/cost-so-far.ts'
-import { chargesOf, costOf, machinesByType } from '../../../src/decisions/price/price.ts'
 import { priceListRegion } from '../../../src/decisions/price/price-list.ts'
 import type { ClusterNode } from '../../../src/decisions/state/nodes.ts'
+import { chargesSoFar, endByTimer, unknownMachines } from '../../../src/features/plan/cost-so-far.ts'
+import { chargesOf, costOf, machinesByType } from '../../../src/features/plan/hourly-cost.ts'
 
 const requests: MachineRequest[] = [
   { role: 'server', group: undefined, count: 3, instanceTypes: ['m6i.large'], volumeGib: 30 },

@@ -2,7 +2,7 @@ import { expect, test } from '@jest/globals'
 import { stringify } from 'yaml'
 import { describeExposed, exposedNodes } from '../../../src/decisions/settings/exposed-ports.ts'
 import { clusterSpec } from '../../../src/decisions/settings/spec.ts'
-import { aCluster } from '../../verify/checks/a-cluster.ts'
+import { aCluster } from '../../actions/verify-ha/checks/a-cluster.ts'
 
 const read = (settings: object) => clusterSpec({}, stringify({ 'cluster-name': 'pr-42', ...settings }))
 

@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals'
 import { expectedNodes, requestedLabelsAndTaints } from '../../../src/decisions/settings/labels-and-taints.ts'
 import { clusterSpec } from '../../../src/decisions/settings/spec.ts'
-import { aCluster, aNode } from '../../verify/checks/a-cluster.ts'
+import { aCluster, aNode } from '../../actions/verify-ha/checks/a-cluster.ts'
 
 const marksOf = (settings: object) => {
   const read = clusterSpec({ 'cluster-name': 'pr-42', ...settings })

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals'
-import { setupTags } from '../../../src/decisions/setup/repository.ts'
+import { setupTags } from '../../../src/decisions/permissions/repository.ts'
 import { ageLimitOf, decideByAge } from '../../../src/decisions/state/age-limit.ts'
 import { emptyCluster } from '../../../src/decisions/state/expiry.ts'
 

@@ -1,4 +1,4 @@
-import type { Report } from '../../../src/verify/report/report.ts'
+import type { Report } from '../../../src/actions/verify-ha/report/report.ts'
 import type { Cloud, Run } from '../cloud.ts'
 
 /** One of the control planes that a local cloud may have, under a cluster that its rows build, break and take away. */

@@ -15,7 +15,7 @@ jest.unstable_mockModule('@actions/core', () => ({
 }))
 const { main } = await import('../../../src/runtime/main.ts')
 const { asStep } = await import('../../../src/entry/actions/run-step.ts')
-const { writeJobCloud } = await import('../../../src/features/local/platform/job-cloud.ts')
+const { writeJobCloud } = await import('../../../src/platform/github/job-cloud.ts')
 const { processMark } = await import('../../../src/runtime/process-mark.ts')
 const z = await import('zod')
 jest.spyOn(process, 'exit').mockImplementation(() => undefined as never)

@@ -108,6 +108,9 @@ test('an option that is optional on the outside has no default, whatever is insi
   expect(local.find(({ name }) => name === 'speed')).toMatchObject({ fallback: '20', isRequired: false })
 })
 
-test('an unsupported shell is an error that lists the supported ones', () => {
-  expect(() => completion('tcsh', commands)).toThrow('completion: choose a shell: bash, zsh, fish')
-})
+test.each(['tcsh', 'constructor'])(
+  'the unsupported shell %s is an error that lists the supported ones',
+  (shell) => {
+    expect(() => completion(shell, commands)).toThrow('completion: choose a shell: bash, zsh, fish')
+  },
+)

@@ -1,7 +1,7 @@
 import { afterEach, expect, jest, test } from '@jest/globals'
 import { print, printFiles, printRecord } from '../../../src/entry/cli/output.ts'
 import { printerOf } from '../../../src/entry/cli/printer.ts'
-import { realClusterHint } from '../../../src/features/local/entry/cli/real-cluster-hint.ts'
+import { realClusterHint } from '../../../src/features/local/real-cluster-hint.ts'
 
 const { columns } = process.stdout
 

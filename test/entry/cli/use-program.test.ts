@@ -1,5 +1,5 @@
 import { expect, jest, test } from '@jest/globals'
-import { useProgram } from '../../../src/entry/cli/run-with-end.ts'
+import { useProgram } from '../../../src/entry/cli/use-program.ts'
 
 test.each([
   [0, 130],

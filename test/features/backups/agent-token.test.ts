@@ -3,8 +3,8 @@ import {
   bootstrapKey,
   encryptBootstrap,
 } from '../../../local-cloud/src/simulated-rke2/pki/stored-bootstrap.ts'
-import { readAgentToken } from '../../../src/features/backups/decisions/backup-secrets.ts'
-import { restoreFaults } from '../../../src/features/backups/decisions/restore-faults.ts'
+import { readAgentToken } from '../../../src/features/backups/backup-secrets.ts'
+import { restoreFaults } from '../../../src/features/backups/restore-faults.ts'
 
 const bootstrapWith = (passwd: string) => ({
   [bootstrapKey('a')]: encryptBootstrap('a', {

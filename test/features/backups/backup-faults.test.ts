@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals'
-import { backupFaults } from '../../../src/features/backups/decisions/backup-faults.ts'
+import { backupFaults } from '../../../src/features/backups/backup-faults.ts'
 
 test('an isolated restore takes no backups', () => {
   const settings = { 'restore-from': 's3://acme/shop', 'backup-to': 's3://acme' }

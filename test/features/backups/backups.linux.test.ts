@@ -2,8 +2,8 @@ import { execFileSync } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import { Readable } from 'node:stream'
 import { expect, test } from '@jest/globals'
-import { inspectSnapshot } from '../../../src/features/backups/phases/snapshot-file.ts'
-import { backupProgram } from '../../../src/features/backups/platform/backup-scripts.ts'
+import { backupProgram } from '../../../src/features/backups/backup-scripts.ts'
+import { inspectSnapshot } from '../../../src/features/backups/snapshot-file.ts'
 
 // Saved by etcd 3.4 after 100 ConfigMaps and an Issuer of 20 kB were written (revision 102), c1 was changed, and c0 deleted.
 const REAL = readFileSync('test/fixtures/backup/snapshot.zip')

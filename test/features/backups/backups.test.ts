@@ -1,12 +1,12 @@
 import { readFileSync } from 'node:fs'
 import { Readable } from 'node:stream'
 import { expect, test } from '@jest/globals'
-import { newestSnapshot } from '../../../src/features/backups/decisions/backup-record.ts'
-import { inspectSnapshot } from '../../../src/features/backups/phases/snapshot-file.ts'
-import type { RestoreComparison } from '../../../src/features/backups/platform/restore-scripts.ts'
-import { sealSecrets, unsealSecrets } from '../../../src/features/backups/platform/seal-secrets.ts'
-import { evaluateRestore } from '../../../src/features/backups/verify/restore.ts'
-import { evaluateBackups } from '../../../src/features/backups/verify/snapshots.ts'
+import { newestSnapshot } from '../../../src/features/backups/backup-record.ts'
+import { evaluateRestore } from '../../../src/features/backups/restore-check.ts'
+import type { RestoreComparison } from '../../../src/features/backups/restore-scripts.ts'
+import { sealSecrets, unsealSecrets } from '../../../src/features/backups/seal-secrets.ts'
+import { inspectSnapshot } from '../../../src/features/backups/snapshot-file.ts'
+import { evaluateBackups } from '../../../src/features/backups/snapshots-check.ts'
 import { snapshotOf } from './made-snapshot.ts'
 
 // Saved by etcd 3.4 after 100 ConfigMaps and an Issuer of 20 kB were written (revision 102), c1 was changed, and c0 deleted.

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals'
-import { BACKUP_KEY } from '../../../src/features/backups/decisions/backup-secrets.ts'
+import { BACKUP_KEY } from '../../../src/decisions/state/names.ts'
 import { running, usePolicies } from '../../operations/running.ts'
 
 const ALONE = '--servers 1 --agents 0 --balancer none --ttl 4h'

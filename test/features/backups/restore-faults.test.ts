@@ -3,7 +3,7 @@ import {
   bootstrapKey,
   encryptBootstrap,
 } from '../../../local-cloud/src/simulated-rke2/pki/stored-bootstrap.ts'
-import { restoreFaults } from '../../../src/features/backups/decisions/restore-faults.ts'
+import { restoreFaults } from '../../../src/features/backups/restore-faults.ts'
 
 const secrets = { count: 2, hash: 'a' }
 const pods = { count: 5, hash: 'b' }

@@ -1,8 +1,8 @@
 import { expect, test } from '@jest/globals'
+import { checkSnapshotRights } from '../../../src/actions/bootstrap-first-server/check-snapshot-rights.ts'
+import { provisionNodes } from '../../../src/actions/provision-nodes/provision-nodes.ts'
 import { runPhases } from '../../../src/context/phase.ts'
-import { checkSnapshotRights } from '../../../src/features/backups/phases/check-snapshot-rights.ts'
-import { inviteWith } from '../../../src/features/own-machines/phases/invite-machines.ts'
-import { provisionNodes } from '../../../src/phases/provision-nodes.ts'
+import { inviteWith } from '../../../src/features/own-machines/invite-machines.ts'
 import { fakeCluster } from '../../simulator/fake-cluster.ts'
 
 const BACKUPS = { 'rke2-server-config': { 'etcd-s3': true, 'etcd-s3-bucket': 'shop' } }

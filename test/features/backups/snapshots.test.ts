@@ -1,10 +1,10 @@
 import { expect, test } from '@jest/globals'
-import { evaluateSnapshots, snapshots } from '../../../src/features/backups/verify/snapshots.ts'
-import { gatherFacts } from '../../../src/verify/checks/probes/facts.ts'
-import type { ServerProbe } from '../../../src/verify/checks/probes/server-script.ts'
+import { gatherFacts } from '../../../src/actions/verify-ha/checks/probes/facts.ts'
+import type { ServerProbe } from '../../../src/actions/verify-ha/checks/probes/server-script.ts'
+import { evaluateSnapshots, snapshots } from '../../../src/features/backups/snapshots-check.ts'
+import { aNode } from '../../actions/verify-ha/checks/a-cluster.ts'
+import { aContext, healthy } from '../../actions/verify-ha/checks/a-context.ts'
 import { noSnapshots } from '../../simulator/nodes/check-scripts.ts'
-import { aNode } from '../../verify/checks/a-cluster.ts'
-import { aContext, healthy } from '../../verify/checks/a-context.ts'
 
 const HOUR = 3600
 const server = (index: number, change: Partial<ServerProbe['snapshots']> = {}) => ({

@@ -3,8 +3,8 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, test } from '@jest/globals'
-import { backupProgram, saveSnapshotScript } from '../../../src/features/backups/platform/backup-scripts.ts'
-import { evaluateBackups } from '../../../src/features/backups/verify/snapshots.ts'
+import { backupProgram, saveSnapshotScript } from '../../../src/features/backups/backup-scripts.ts'
+import { evaluateBackups } from '../../../src/features/backups/snapshots-check.ts'
 import { createMachine } from '../../platform/nodes/scripts/machine.ts'
 
 const base = mkdtempSync(join(tmpdir(), 'take-backup-'))

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals'
-import { withImages } from '../../../src/features/container-images/decisions/loaded-images.ts'
+import { withImages } from '../../../src/features/container-images/loaded-images.ts'
 
 const build = (name: string, architecture: string, id: string) => ({
   name,

@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process'
 import { createHash } from 'node:crypto'
 import { chmodSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { END, headerOf, padding } from '../../../src/features/container-images/platform/tar.ts'
+import { END, headerOf, padding } from '../../../src/features/container-images/tar.ts'
 
 export const digestOf = (content: string | Buffer) =>
   `sha256:${createHash('sha256').update(content).digest('hex')}`

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, jest, test } from '@jest/globals'
 import * as z from 'zod'
-import { snapshotSchema } from '../../../src/decisions/workloads/snapshot.ts'
+import { snapshotSchema } from '../../../src/features/diagnosis/snapshot.ts'
 import { createLog, type LogEntry } from '../../../src/runtime/log.ts'
 import { stepIo } from '../../operations/step-io.ts'
 
@@ -27,7 +27,7 @@ const mocks = {
     hostSettings: z.any(),
     readHostSettings: () => ({}),
   },
-  '../../../src/features/local/entry/detached-cloud.ts': { programOfCloud: () => '' },
+  '../../../src/features/local/detached-cloud.ts': { programOfCloud: () => '' },
   '../../../src/platform/aws/account.ts': { account: z.any(), useAccount: () => {} },
   '../../../src/runtime/background-process.ts': {
     backgroundProcess: z.any(),
@@ -37,11 +37,11 @@ const mocks = {
   '../../../src/context/open-context.ts': {
     openContext: () => ({ nodes: async () => ({ servers: [{ state: 'running' }] }) }),
   },
-  '../../../src/operations/frame/read-diagnosis-input.ts': { readDiagnosisInput },
+  '../../../src/features/diagnosis/read-diagnosis-input.ts': { readDiagnosisInput },
 }
 for (const [path, module] of Object.entries(mocks)) jest.unstable_mockModule(path, () => module)
-const { endOnCloud } = await import('../../../src/features/local/entry/step/end-on-cloud.ts')
-const { explainFailure } = await import('../../../src/operations/frame/explain-failure.ts')
+const { endOnCloud } = await import('../../../src/features/local/end-on-cloud.ts')
+const { explainFailure } = await import('../../../src/features/diagnosis/explain-failure.ts')
 
 const directory = mkdtempSync(join(tmpdir(), 'end-on-cloud-'))
 afterAll(() => rmSync(directory, { recursive: true }))

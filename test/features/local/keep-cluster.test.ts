@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals'
-import { describeKept } from '../../../src/features/local/entry/cli/keep-cluster.ts'
+import { describeKept } from '../../../src/features/local/keep-cluster.ts'
 
 const typed = (args) => `rke2-action ${args}`
 const kept = {

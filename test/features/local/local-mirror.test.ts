@@ -1,5 +1,6 @@
 import { afterEach, expect, test } from '@jest/globals'
-import { withLocalMirror } from '../../../src/features/local/context/local-mirror.ts'
+import { readRequest } from '../../../src/context/read-spec.ts'
+import { withLocalMirror } from '../../../src/features/local/local-mirror.ts'
 import { useAccount } from '../../../src/platform/aws/account.ts'
 
 afterEach(() => useAccount({}))
@@ -7,7 +8,9 @@ afterEach(() => useAccount({}))
 function runWith(given: object, { isPreinstalled = true } = {}) {
   const local = { region: 'eu-west-1', mirror: {}, sources: {}, endsWithJob: true, isPreinstalled }
   useAccount({ endpoint: 'http://127.0.0.1:1', local })
-  return withLocalMirror({ given: { 'cluster-name': 'shop', ...given } }, {})
+  const inputs = { given: { 'cluster-name': 'shop', ...given } }
+  const { spec, requested } = readRequest(inputs.given)
+  return withLocalMirror(inputs, { spec, chosen: requested.chosen }, {})
 }
 
 test('a later step can’t set what the shared installation of RKE2 can’t do', async () => {

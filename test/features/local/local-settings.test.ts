@@ -6,7 +6,7 @@ import {
   localDefaults,
   localFaults,
   unreachableMirrors,
-} from '../../../src/features/local/decisions/local-settings.ts'
+} from '../../../src/features/local/local-settings.ts'
 
 const defaultsWith = (...inputs: string[]) => localDefaults((input) => inputs.includes(input))
 

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals'
-import { cloudFlags } from '../../../src/features/local/entry/cli/run-local.ts'
+import { cloudFlags } from '../../../src/features/local/run-local.ts'
 
 test.each([
   [{ speed: '5' }, false, '5'],

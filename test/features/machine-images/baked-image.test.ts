@@ -5,7 +5,7 @@ import {
   decideImage,
   orphans,
   usableImage,
-} from '../../../src/features/machine-images/decisions/baked-image.ts'
+} from '../../../src/features/machine-images/baked-image.ts'
 
 const HOUR = 3_600_000
 const NOW = 1000 * HOUR

@@ -1,9 +1,9 @@
 import { expect, test } from '@jest/globals'
 import { AwsFault } from '../../../local-cloud/src/simulated-aws/wire/service.ts'
+import { provisionNodes } from '../../../src/actions/provision-nodes/provision-nodes.ts'
 import type { Context } from '../../../src/context/context.ts'
-import { sweepMarkdown } from '../../../src/operations/sweep/sweep.ts'
-import { sweep } from '../../../src/operations/sweep/sweep-clusters.ts'
-import { provisionNodes } from '../../../src/phases/provision-nodes.ts'
+import { sweepMarkdown } from '../../../src/features/sweep/sweep.ts'
+import { sweep } from '../../../src/features/sweep/sweep-clusters.ts'
 import { addImage } from '../../phases/add-image.ts'
 import { fakeCluster } from '../../simulator/fake-cluster.ts'
 

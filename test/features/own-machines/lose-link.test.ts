@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals'
-import { loseLink } from '../../../src/features/own-machines/verify/lose-link.ts'
-import { aCluster } from '../../verify/checks/a-cluster.ts'
-import { aContext, healthy } from '../../verify/checks/a-context.ts'
+import { loseLink } from '../../../src/features/own-machines/lose-link.ts'
+import { aCluster } from '../../actions/verify-ha/checks/a-cluster.ts'
+import { aContext, healthy } from '../../actions/verify-ha/checks/a-context.ts'
 
 /** Two agents in a tailnet. `change` overrides the answers of a successful drill. */
 function anEdge(change: Record<string, object | Error> = {}) {

@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals'
-import { meshScript } from '../../../src/features/own-machines/verify/mesh.ts'
-import { runScript } from '../../verify/checks/run-script.ts'
+import { meshScript } from '../../../src/features/own-machines/mesh.ts'
+import { runScript } from '../../actions/verify-ha/checks/run-script.ts'
 
 test('the last packet and Tailscale’s status tell whether a path is relayed, or leads through the pod network', async () => {
   const pong = (...ways: string[]) =>

@@ -1,8 +1,8 @@
 import { expect, test } from '@jest/globals'
-import { type MeshProbe, mesh } from '../../../src/features/own-machines/verify/mesh.ts'
-import { gatherFacts } from '../../../src/verify/checks/probes/facts.ts'
-import { aCluster } from '../../verify/checks/a-cluster.ts'
-import { aContext, healthy } from '../../verify/checks/a-context.ts'
+import { gatherFacts } from '../../../src/actions/verify-ha/checks/probes/facts.ts'
+import { type MeshProbe, mesh } from '../../../src/features/own-machines/mesh.ts'
+import { aCluster } from '../../actions/verify-ha/checks/a-cluster.ts'
+import { aContext, healthy } from '../../actions/verify-ha/checks/a-context.ts'
 
 const GOOD = { direct: 2, relayed: [], silent: [], lost: [], whole: 2, bytes: 1230, end: true }
 

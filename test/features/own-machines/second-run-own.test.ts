@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals'
 import { runPhases } from '../../../src/context/phase.ts'
-import { inviteWith } from '../../../src/features/own-machines/phases/invite-machines.ts'
-import { clusterPhases } from '../../../src/operations/start/run-start.ts'
+import { inviteWith } from '../../../src/features/own-machines/invite-machines.ts'
+import { clusterPhases } from '../../../src/operations/run-start.ts'
 import { fakeCluster } from '../../simulator/fake-cluster.ts'
 
 const EDGE = { topology: 'edge', servers: 1, agents: 1, 'tailscale-key': '/edge/key' }

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals'
-import { decideSave } from '../../../src/features/saves/decisions/saved-cluster.ts'
+import { decideSave } from '../../../src/features/saves/saved-cluster.ts'
 
 const HOUR = 3_600_000
 const now = 1000 * HOUR

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from '@jest/globals'
-import { findRke2 } from '../../../src/features/own-machines/platform/machine-scripts.ts'
+import { findRke2 } from '../../../src/features/own-machines/machine-scripts.ts'
 import { createMachine } from '../../platform/nodes/scripts/machine.ts'
 
 /** The files that an installation left on an empty machine. */

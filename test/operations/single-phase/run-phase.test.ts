@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals'
 import { invite } from '../../../src/features/own-machines/invite.ts'
-import { operate } from '../../../src/operations/frame/operate.ts'
+import { operate } from '../../../src/operations/operate.ts'
 import { fakeCluster } from '../../simulator/fake-cluster.ts'
 import { stepIo } from '../step-io.ts'
 

@@ -4,8 +4,8 @@ import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals'
 import { onPath } from '../../../local-cloud/src/host/tools/on-path.ts'
-import { reportHtml } from '../../../src/verify/report/html.ts'
-import { type Finding, type Report, reportSchema } from '../../../src/verify/report/report.ts'
+import { reportHtml } from '../../../src/actions/verify-ha/report/html.ts'
+import { type Finding, type Report, reportSchema } from '../../../src/actions/verify-ha/report/report.ts'
 import { openPage, type Page } from './browser.ts'
 import { lowContrast } from './contrast.ts'
 
@@ -23,7 +23,7 @@ const STEPS = {
   ready: 220,
 }
 const AVAILABLE: Report = {
-  ...reportSchema.parse(JSON.parse(readFileSync('test/verify/report/sample-report.json', 'utf8'))),
+  ...reportSchema.parse(JSON.parse(readFileSync('test/actions/verify-ha/report/sample-report.json', 'utf8'))),
   startup: {
     startedAt: '2026-12-22T17:41:32.206Z',
     seconds: 221,

@@ -1,7 +1,7 @@
 import { join } from 'node:path'
 import { beforeAll, expect, test } from '@jest/globals'
 import { matches } from '../../../local-cloud/src/simulated-aws/world/policy-pattern.ts'
-import { setupTemplate } from '../../../src/decisions/setup/template.ts'
+import { setupTemplate } from '../../../src/features/setup/template.ts'
 import { MAIN, PULL_REQUEST, SHOP } from '../../security/stack.ts'
 import { runPython } from '../python.ts'
 

@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals'
+import { provisionNodes } from '../../../src/actions/provision-nodes/provision-nodes.ts'
+import { checkContextOf } from '../../../src/actions/verify-ha/checks/probes/check-context-of.ts'
 import { runPhases } from '../../../src/context/phase.ts'
-import { provisionNodes } from '../../../src/phases/provision-nodes.ts'
-import { checkContextOf } from '../../../src/verify/checks/probes/check-context-of.ts'
 import { fakeCluster } from '../../simulator/fake-cluster.ts'
 
 const SMALL = { servers: 1, agents: 0 }

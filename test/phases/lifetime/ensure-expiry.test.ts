@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals'
 import { AwsFault } from '../../../local-cloud/src/simulated-aws/wire/service.ts'
+import { provisionNodes } from '../../../src/actions/provision-nodes/provision-nodes.ts'
 import { confirmExpiry, withExpiryExtended } from '../../../src/phases/lifetime/ensure-expiry.ts'
-import { provisionNodes } from '../../../src/phases/provision-nodes.ts'
 import { fakeCluster } from '../../simulator/fake-cluster.ts'
 
 const denied = () => new AwsFault('UnauthorizedOperation', 'not authorized')

@@ -2,7 +2,7 @@ import { expect, test } from '@jest/globals'
 import { askEarly } from '../../../src/phases/nodes/ask-early.ts'
 import { cacheProbes } from '../../../src/platform/nodes/cache-probes.ts'
 import { awaitServer } from '../../../src/platform/nodes/scripts.ts'
-import { aCluster, aNode } from '../../verify/checks/a-cluster.ts'
+import { aCluster, aNode } from '../../actions/verify-ha/checks/a-cluster.ts'
 
 /** Records which script ran on which nodes. */
 function recorded() {

@@ -1,7 +1,7 @@
 import { TerminateInstancesCommand } from '@aws-sdk/client-ec2'
 import { expect, test } from '@jest/globals'
 import { runPhases } from '../../../src/context/phase.ts'
-import { clusterPhases } from '../../../src/operations/start/run-start.ts'
+import { clusterPhases } from '../../../src/operations/run-start.ts'
 import { fakeCluster } from '../../simulator/fake-cluster.ts'
 
 /** A cluster of 1 + 2, and the Nodes of its API. */

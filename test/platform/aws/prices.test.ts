@@ -1,7 +1,7 @@
 import { PricingClient } from '@aws-sdk/client-pricing'
 import { afterEach, expect, test } from '@jest/globals'
 import { startWireServer, testKey } from '../../../local-cloud/test/simulated-aws/wire/wire-server.ts'
-import { chargesOf } from '../../../src/decisions/price/price.ts'
+import { chargesOf } from '../../../src/features/plan/hourly-cost.ts'
 import { readPrice } from '../../../src/platform/aws/prices.ts'
 
 const closing: (() => Promise<void>)[] = []

@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals'
+import { provisionNodes } from '../../../src/actions/provision-nodes/provision-nodes.ts'
+import { selectedContextOf } from '../../../src/actions/verify-ha/checks/probes/selected-nodes.ts'
 import { runPhases } from '../../../src/context/phase.ts'
-import { provisionNodes } from '../../../src/phases/provision-nodes.ts'
-import { selectedContextOf } from '../../../src/verify/checks/probes/selected-nodes.ts'
 import { fakeCluster } from '../../simulator/fake-cluster.ts'
 
 test('machines that other tools created: their roles and their load balancer are found', async () => {

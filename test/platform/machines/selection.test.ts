@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals'
-import { verifyHa } from '../../../src/operations/verify/definition.ts'
+import { verifyHa } from '../../../src/actions/verify-ha/definition.ts'
 import { parseInputs } from '../../../src/runtime/inputs.ts'
 
 const parse = (values: Record<string, string>) => parseInputs(verifyHa.inputs, values)

@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals'
+import { clusterScript } from '../../../src/actions/verify-ha/checks/probes/cluster-script.ts'
 import { excessBytes } from '../../../src/platform/nodes/script.ts'
 import { startFirstServer } from '../../../src/platform/nodes/scripts.ts'
-import { clusterScript } from '../../../src/verify/checks/probes/cluster-script.ts'
 
 // Scripts share a command with the user's settings, so a longer script would refuse settings that have worked.
 

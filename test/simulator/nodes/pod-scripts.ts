@@ -1,5 +1,5 @@
+import { PATH_NAMES, sourceOfPath } from '../../../src/actions/verify-ha/report/paths.ts'
 import { namesInRanges } from '../../../src/runtime/name-ranges.ts'
-import { PATH_NAMES, sourceOfPath } from '../../../src/verify/report/paths.ts'
 import { readyNodesOf, votersOf } from './kubernetes.ts'
 import { nodeName } from './machine.ts'
 import { type Scripts, withApi } from './script.ts'

@@ -32,7 +32,7 @@ async function compile(contents: string, root: string, plugins: Plugin[] = []) {
     format: 'cjs',
     conditions: ['import', 'module'],
     mainFields: ['module', 'main'],
-    loader: { '.sh': 'text', '.py': 'text' },
+    loader: { '.sh': 'text', '.py': 'text', '.yml': 'text' },
     supported: { 'dynamic-import': false },
     define: { 'import.meta.url': '"file:///node_modules/rke2-action/dist/index.js"' },
     nodePaths: [join(process.cwd(), 'node_modules')],

@@ -35,8 +35,8 @@ done
 
 for role in server agent; do
   mkdir -p "$DISK/etc/systemd/system/rke2-$role.service.d"
-  printf '%s\n' '[Service]' "ExecStartPre=-/usr/bin/python3 -IS /opt/local-cloud/skip-waits.py $role" \
-    'ExecStopPost=-/usr/bin/pkill -f /opt/local-cloud/skip-waits.py' >"$DISK/etc/systemd/system/rke2-$role.service.d/80-skip-waits.conf"
+  printf '%s\n' '[Service]' "ExecStartPre=-/usr/bin/python3 -IS /opt/local-cloud/skip-waits $role" \
+    'ExecStopPost=-/usr/bin/pkill -f /opt/local-cloud/skip-waits' >"$DISK/etc/systemd/system/rke2-$role.service.d/80-skip-waits.conf"
 done
 
 # What the nodes' install.sh and import-images.sh would have left. RKE2 protects the listed images from the kubelet's cleanup.

@@ -5,7 +5,7 @@ import { allOf } from '../../../../src/runtime/all-of.ts'
 import { messageOf } from '../../../../src/runtime/errors.ts'
 import { runCommand } from '../../machines/run-command.ts'
 import { importImages } from './import-images.ts'
-import linkScript from './link-release.sh'
+import { linkOnDisk } from './link-release.ts'
 import { dataDirectoryOf, isRuntime, readImages } from './release-images.ts'
 import { tryRelease } from './try-release.ts'
 
@@ -103,12 +103,5 @@ export async function linkRelease(
   store: string,
   disk: string,
 ): Promise<void> {
-  const env = {
-    RELEASE: mountPointIn(store),
-    SEEN_AT: '/opt/local-cloud/release',
-    DISK: disk,
-    VERSION: version,
-    BYTES: String(bytes),
-  }
-  await runCommand({ argv: ['bash', '-s'], input: linkScript, env })
+  await linkOnDisk({ release: mountPointIn(store), seenAt: '/opt/local-cloud/release', disk, version, bytes })
 }

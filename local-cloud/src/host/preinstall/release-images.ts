@@ -2,8 +2,8 @@ import { createHash } from 'node:crypto'
 import { closeSync, openSync, readFileSync, readSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import * as z from 'zod'
-import { fullImageName } from '../../../../src/decisions/values/image-name.ts'
-import { END, headerOf, padding } from '../../../../src/features/container-images/platform/tar.ts'
+import { fullImageName } from '../../../../src/features/container-images/image-name.ts'
+import { END, headerOf, padding } from '../../../../src/features/container-images/tar.ts'
 
 export interface Layer {
   readonly file: string

@@ -6,7 +6,7 @@ import { messageOf } from '../../../../src/runtime/errors.ts'
 import { SYSTEM_PATH } from '../../machines/enter.ts'
 import { runCommand } from '../../machines/run-command.ts'
 import { withContainerd } from './import-images.ts'
-import linkScript from './link-release.sh'
+import { linkOnDisk } from './link-release.ts'
 
 /** A command for one image of each archive. RKE2 and Cilium's chart start these programs by the same names. */
 const TRIALS = {
@@ -22,8 +22,7 @@ const TRIALS = {
 export async function tryRelease(release: string): Promise<void> {
   const disk = await mkdtemp(join(tmpdir(), 'trial'))
   try {
-    const env = { RELEASE: release, SEEN_AT: release, DISK: disk, VERSION: 'trial', BYTES: '0' }
-    await runCommand({ argv: ['bash', '-s'], input: linkScript, env })
+    await linkOnDisk({ release, seenAt: release, disk, version: 'trial', bytes: 0 })
     const rke2 = join(disk, 'root/var/lib/rancher/rke2')
     const [data = ''] = await readdir(join(rke2, 'data'))
     const names = (await readFile(join(release, 'images.txt'), 'utf8')).split('\n')

@@ -4,8 +4,8 @@ import { dirname } from 'node:path'
 import { promisify } from 'node:util'
 import { gunzipSync } from 'node:zlib'
 import { afterAll, beforeAll, expect, test } from '@jest/globals'
-import { placementSchema } from '../../../../src/decisions/placement/placement.ts'
-import { readyWorkloads } from '../../../../src/decisions/placement/ready-workloads.ts'
+import { placementSchema } from '../../../../src/features/drain/placement.ts'
+import { readyWorkloads } from '../../../../src/features/drain/ready-workloads.ts'
 import { ensureKubernetesClients } from '../../../src/host/tools/kubernetes-clients.ts'
 import { startCluster } from './cluster.ts'
 import { newNode, startKubelets } from './fake-kubelet.ts'
@@ -39,7 +39,7 @@ runpy.run_path(sys.argv.pop(1))`
 async function runProgram(name: string, settings: object, ...words: string[]): Promise<string> {
   const PATH = `${dirname(ensureKubernetesClients(() => {}).kubectl)}:${process.env['PATH']}`
   const env = { ...settings, PATH, HOME: cluster.directory, PYTHONPATH: 'src/platform/nodes' }
-  const program = `src/platform/nodes/scripts/kubernetes/${name}.py`
+  const program = `src/features/drain/scripts/${name}.py`
   return (await promisify(execFile)('python3', ['-B', '-c', START, program, ...words], { env })).stdout
 }
 

@@ -1,6 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals'
-import { checkMachine } from '../../../../src/features/own-machines/platform/machine-scripts.ts'
+import { checkMachine } from '../../../../src/features/own-machines/machine-scripts.ts'
 import { startTimeOf } from '../../../../src/runtime/start-time.ts'
 import { planHostResources } from '../../../src/host/launcher/host-resources.ts'
 import { siteMachine } from '../../../src/machines/site.ts'

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, test } from '@jest/globals'
-import { forgetMachine } from '../../../../src/features/machine-images/platform/bake-scripts.ts'
+import { forgetMachine } from '../../../../src/features/machine-images/bake-scripts.ts'
 import { commandLine } from '../../../../src/platform/nodes/script.ts'
 import { machineSpec, startTestHypervisor, type TestHypervisor } from './test-hypervisor.ts'
 

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, test } from '@jest/globals'
-import { restoreMachine, routeMesh } from '../../../../src/features/own-machines/platform/machine-scripts.ts'
+import { restoreMachine, routeMesh } from '../../../../src/features/own-machines/machine-scripts.ts'
 import { siteMachine } from '../../../src/machines/site.ts'
 import { runOnSite } from './sites/run-on-site.ts'
 import { startTestHypervisor, type TestHypervisor } from './test-hypervisor.ts'

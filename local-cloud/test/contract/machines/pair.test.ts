@@ -1,10 +1,7 @@
 import { afterAll, beforeAll, expect, test } from '@jest/globals'
-import { keepalivedConfig } from '../../../../src/decisions/balancer/keepalived-config.ts'
-import { nginxConfig } from '../../../../src/decisions/balancer/nginx-config.ts'
-import {
-  checkMachine,
-  restoreMachine,
-} from '../../../../src/features/own-machines/platform/machine-scripts.ts'
+import { keepalivedConfig } from '../../../../src/features/own-machines/keepalived-config.ts'
+import { checkMachine, restoreMachine } from '../../../../src/features/own-machines/machine-scripts.ts'
+import { nginxConfig } from '../../../../src/features/own-machines/nginx-config.ts'
 import {
   awaitBalancer,
   checkSide,
@@ -13,7 +10,7 @@ import {
   loseSide,
   proveCheck,
   publishIdentity,
-} from '../../../../src/platform/balancer/balancer-scripts.ts'
+} from '../../../../src/features/own-machines/pair-scripts.ts'
 import type { Script } from '../../../../src/platform/nodes/node-runner.ts'
 import { commandLine } from '../../../../src/platform/nodes/script.ts'
 import { ensureBalancerPrograms } from '../../../src/host/tools/balancer-programs.ts'

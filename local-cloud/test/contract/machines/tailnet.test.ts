@@ -1,11 +1,7 @@
 import { afterAll, beforeAll, expect, test } from '@jest/globals'
-import {
-  joinMesh,
-  restoreMachine,
-  routeMesh,
-} from '../../../../src/features/own-machines/platform/machine-scripts.ts'
-import { loseLinkScript } from '../../../../src/features/own-machines/verify/lose-link.ts'
-import { meshScript } from '../../../../src/features/own-machines/verify/mesh.ts'
+import { loseLinkScript } from '../../../../src/features/own-machines/lose-link.ts'
+import { joinMesh, restoreMachine, routeMesh } from '../../../../src/features/own-machines/machine-scripts.ts'
+import { meshScript } from '../../../../src/features/own-machines/mesh.ts'
 import headscale from '../../../src/host/tools/tailnet/start-headscale.sh'
 import { ensureTailnetPrograms } from '../../../src/host/tools/tailnet/tailnet-programs.ts'
 import { siteMachine } from '../../../src/machines/site.ts'

@@ -1,4 +1,12 @@
 import { afterAll, beforeAll, expect, test } from '@jest/globals'
+import { evaluateEncryption } from '../../../../src/actions/verify-ha/checks/encryption.ts'
+import { evaluatePolicies } from '../../../../src/actions/verify-ha/checks/policies.ts'
+import { type NodeProbe, nodeScript } from '../../../../src/actions/verify-ha/checks/probes/node-script.ts'
+import { policiesScript } from '../../../../src/actions/verify-ha/checks/probes/policies-script.ts'
+import {
+  deletePodsScript,
+  startPodsScript,
+} from '../../../../src/actions/verify-ha/checks/test-pods/test-pods-script.ts'
 import {
   ciliumValues,
   ciliumValuesHash,
@@ -11,16 +19,8 @@ import {
 } from '../../../../src/platform/nodes/cilium-scripts.ts'
 import type { Script } from '../../../../src/platform/nodes/node-runner.ts'
 import { commandLine } from '../../../../src/platform/nodes/script.ts'
-import { evaluateEncryption } from '../../../../src/verify/checks/encryption.ts'
-import { evaluatePolicies } from '../../../../src/verify/checks/policies.ts'
-import { type NodeProbe, nodeScript } from '../../../../src/verify/checks/probes/node-script.ts'
-import { policiesScript } from '../../../../src/verify/checks/probes/policies-script.ts'
-import {
-  deletePodsScript,
-  startPodsScript,
-} from '../../../../src/verify/checks/test-pods/test-pods-script.ts'
-import { aNode } from '../../../../test/verify/checks/a-cluster.ts'
-import { evaluateHosts } from '../../../../test/verify/checks/evaluate-hosts.ts'
+import { aNode } from '../../../../test/actions/verify-ha/checks/a-cluster.ts'
+import { evaluateHosts } from '../../../../test/actions/verify-ha/checks/evaluate-hosts.ts'
 import { step } from '../step.ts'
 import { isUp } from './requests.ts'
 import { createSandbox, type Sandbox, type SandboxNode, until } from './sandbox.ts'

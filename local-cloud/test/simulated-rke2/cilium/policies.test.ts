@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals'
-import { ISOLATION_POLICY } from '../../../../src/verify/checks/probes/policies-script.ts'
+import { ISOLATION_POLICY } from '../../../../src/actions/verify-ha/checks/probes/policies-script.ts'
 import { policyTable } from '../../../src/simulated-rke2/cilium/follow-policies.ts'
 
 const pod = (name: string, podIP: string, labels: object, namespace = 'shop') => ({

@@ -1,5 +1,8 @@
 import { expect, test } from '@jest/globals'
-import { CONFORMANCE_TESTS, focusOf } from '../../../../src/verify/checks/test-runs/conformance-modes.ts'
+import {
+  CONFORMANCE_TESTS,
+  focusOf,
+} from '../../../../src/actions/verify-ha/checks/test-runs/conformance-modes.ts'
 import { selectTests } from '../../../src/simulated-rke2/conformance/suite.ts'
 import { tests } from '../../../src/simulated-rke2/conformance/tests.ts'
 

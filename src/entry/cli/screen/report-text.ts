@@ -1,5 +1,4 @@
 import { styleText } from 'node:util'
-import { pluralize } from '../../../runtime/pluralize.ts'
 import {
   applicationResults,
   applicationTitle,
@@ -8,17 +7,22 @@ import {
   describeUntested,
   FOUND_BY,
   listPlaces,
-} from '../../../verify/report/application.ts'
-import { changesTitle, describeChanges } from '../../../verify/report/changes.ts'
+} from '../../../actions/verify-ha/report/application.ts'
+import { changesTitle, describeChanges } from '../../../actions/verify-ha/report/changes.ts'
 import {
   describeExpected,
   describeScope,
   figuresTitle,
   formatFigure,
   headlineOf,
-} from '../../../verify/report/conclusion.ts'
-import type { Finding, Report } from '../../../verify/report/report.ts'
-import { describeSimulation, forDisplay, simulationMark } from '../../../verify/report/simulation.ts'
+} from '../../../actions/verify-ha/report/conclusion.ts'
+import type { Finding, Report } from '../../../actions/verify-ha/report/report.ts'
+import {
+  describeSimulation,
+  forDisplay,
+  simulationMark,
+} from '../../../actions/verify-ha/report/simulation.ts'
+import { pluralize } from '../../../runtime/pluralize.ts'
 import { wrap } from './wrap.ts'
 
 const MARKS = {

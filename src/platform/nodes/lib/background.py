@@ -8,7 +8,7 @@ import time
 from pathlib import Path
 from typing import Callable
 
-from lib import node
+from lib import daemon, node
 
 Action = Callable[[], object]
 
@@ -24,7 +24,7 @@ QUIET_SECONDS = 10
 
 
 class Log:
-    """The file `requests` in a directory of the node's own data. src/verify/report/traffic.ts parses it."""
+    """The file `requests` in a directory of the node's own data. src/actions/verify-ha/report/traffic.ts parses it."""
 
     def __init__(self, name: str) -> None:
         self.directory: Path = node.OWN_DATA / name
@@ -55,19 +55,10 @@ class Log:
 
 def detach(log: Log) -> None:
     """Continues in a process that Run Command neither waits for nor ends. Its number is in the file `pid`."""
-    child = os.fork()
+    child = daemon.fork()
     if child:
         (log.directory / 'pid').write_text(str(child))
         os._exit(0)
-    leave_session()
-
-
-def leave_session() -> None:
-    """For a forked process: Run Command waits for whoever holds its output, and kills its process group."""
-    os.setsid()
-    nowhere = os.open(os.devnull, os.O_RDWR)
-    for descriptor in (0, 1, 2, node.ANSWER_DESCRIPTOR):
-        os.dup2(nowhere, descriptor)
 
 
 def _start(action: Action) -> None:

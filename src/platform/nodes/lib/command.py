@@ -20,7 +20,7 @@ from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import IO, Any
 
-from lib import node
+from lib import daemon, node
 
 RESULT = 'result.json.gz'
 
@@ -77,8 +77,8 @@ def run(directory: Path, request: Any, variables: Mapping[str, str], streams: ty
                 # A crash must not lose this file.
                 with open(directory / 'started', 'w') as started:
                     os.fsync(started.fileno())
-                if not os.fork():
-                    _detach_and_supervise(directory, lock, request, variables, streams)
+                if not daemon.fork(keeps_log=True):
+                    _supervise_and_exit(directory, lock, request, variables, streams)
         if time.monotonic() > deadline:
             return None
         time.sleep(_TICK_SECONDS)
@@ -126,12 +126,10 @@ def _read_result(directory: Path) -> Any:
     return json.loads(gzip.decompress((directory / RESULT).read_bytes()).decode())
 
 
-def _detach_and_supervise(
+def _supervise_and_exit(
     directory: Path, lock: IO[str], request: Any, variables: Mapping[str, str], streams: type[Streams]
 ) -> None:
-    """Never returns. Run Command waits for whoever holds its output, and kills its process group."""
     try:
-        os.setsid()
         os.closerange(node.ANSWER_DESCRIPTOR, lock.fileno())
         os.umask(0o022)
         output = streams(request.get('outputBytes', 0))

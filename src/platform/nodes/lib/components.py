@@ -10,7 +10,7 @@ import time
 from contextlib import suppress
 from typing import NamedTuple
 
-from lib import helm, kube, manifests, pages, pods, policies, traffic
+from lib import helm, kube, manifests, pages, pods, policies, pulls, traffic
 
 SYSTEM = 'namespaces/kube-system'
 JOB = 'helm-install-'
@@ -18,8 +18,7 @@ MOST_TROUBLES = 12
 MOST_OTHER_CHARTS = 20
 OWNER_KIND = 'objectset.rio.cattle.io/owner-gvk'
 MAX_WHY = 400
-# The kubelet's reasons for a container that it has not started.
-UNPULLED = 'ErrImagePull', 'ImagePullBackOff', 'InvalidImageName', 'ErrImageNeverPull'
+# The kubelet's reasons for a container that has its image, and is not started.
 BLOCKED = 'CreateContainerConfigError', 'CreateContainerError'
 # Drops are looked for only after this time, and count only if they are this recent. TCP sends a SYN at least every 32 s.
 UNREADY_SECONDS = 10
@@ -88,8 +87,8 @@ def _repeated(events: list[kube.Object]) -> State | None:
 
 def _container_state(pod: kube.Object, container: kube.Object, now: float) -> State | None:
     waiting, end = container.get('state', {}).get('waiting', {}), pods.end_of(container)
-    if waiting.get('reason') in (*UNPULLED, *BLOCKED):
-        state = 'unpulled' if waiting['reason'] in UNPULLED else 'blocked'
+    if waiting.get('reason') in (*pulls.UNPULLED, *BLOCKED):
+        state = 'unpulled' if waiting['reason'] in pulls.UNPULLED else 'blocked'
         return State(state, waiting.get('message') or waiting['reason'], _placed(pod), now)
     if container.get('ready') or not pods.is_own_exit(end) or pods.probe_kill(pod, container['name'], end):
         return None

@@ -1,8 +1,9 @@
 # Functions that run RKE2's containerd while RKE2 is stopped, so that no kubelet starts pods again.
+source lib/detach.sh
 export CRI_CONFIG_FILE=$RKE2_DATA/agent/etc/crictl.yaml
 
 start_containerd() {
-  setsid "$RKE2_DATA/bin/containerd" -c "$RKE2_DATA/agent/etc/containerd/config.toml" >/dev/null 2>&1 3>&- 9>&- &
+  detach "$RKE2_DATA/bin/containerd" -c "$RKE2_DATA/agent/etc/containerd/config.toml"
   containerd=$!
   echo "$containerd" >/run/rke2-action-containerd.pid
   until crictl pods >/dev/null 2>&1; do

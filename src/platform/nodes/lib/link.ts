@@ -1,5 +1,6 @@
 import * as PYTHON_MODULES from './modules.ts'
 import * as SHELL_LIBRARIES from './shell-libraries.ts'
+import { withoutComments, withoutProse } from './without-comments.ts'
 
 // Nothing is installed on nodes, so each command carries the parts of the library that its script names.
 
@@ -8,16 +9,19 @@ const IMPORT = /^ *from lib(?:\.(\w+) import | import ([\w, ]+)$)/gm
 const importsOf = (source: string): string[] =>
   [...source.matchAll(IMPORT)].flatMap(([, one, several = '']) => one ?? several.split(/, */))
 
-function sourceOf(library: Readonly<Record<string, string>>, name: string): string {
+/** Sources by the names under which scripts import them. */
+export type Library = Readonly<Record<string, string>>
+
+function sourceOf(library: Library, name: string): string {
   const source = library[name]
   if (source === undefined) throw new Error(`the library for nodes has no module ${name}`)
   return source
 }
 
 /** The modules that a program needs, each after those that it imports. */
-function modulesOf(source: string, found = new Set<string>()): Set<string> {
+function modulesOf(source: string, library: Library, found = new Set<string>()): Set<string> {
   for (const name of importsOf(source))
-    if (!found.has(name)) modulesOf(sourceOf(PYTHON_MODULES, name), found).add(name)
+    if (!found.has(name)) modulesOf(sourceOf(library, name), library, found).add(name)
   return found
 }
 
@@ -42,50 +46,34 @@ def _load(name, source):
     exec(_compile(source, 'lib/%s.py' % name), vars(module))
     setattr(sys.modules['lib'], name, module)`
 
-const DOCSTRING = /(?<=^|:\n +)"""[\s\S]*?"""/g
-const COMMENT = /^ *# .*/gm
-
-/** Python without docstrings and comments, and with the same line numbers. @public for the build */
-export const withoutProse = (source: string): string =>
-  source.replace(DOCSTRING, (text) => `''${text.replace(/./g, '')}`).replace(COMMENT, '')
-
 /** A string of JSON is a string of Python too. Prose is left out, as users' settings share the command. */
 const literalOf = (source: string): string => JSON.stringify(withoutProse(source))
 
 /**
  * A Python program together with the modules that it imports from `lib`, as one file for Python 3.6 and later.
  * Tracebacks keep the line numbers of the sources.
+ * @param ownModules those that a feature adds to `lib`
  * @throws Error if it imports a module that does not exist, which would be a bug
  */
-export function linkPython(source: string): string {
-  const modules = [...modulesOf(source)]
+export function linkPython(source: string, ownModules: Library = {}): string {
+  const library = { ...PYTHON_MODULES, ...ownModules }
+  const modules = [...modulesOf(source, library)]
   if (!modules.length && !source.includes(LAZY_ANNOTATIONS)) return source
   return [
     LOADER,
-    ...modules.map((name) => `_load('${name}', ${literalOf(sourceOf(PYTHON_MODULES, name))})`),
+    ...modules.map((name) => `_load('${name}', ${literalOf(sourceOf(library, name))})`),
     `exec(_compile(${literalOf(source)}, 'program'))`,
   ].join('\n')
 }
 
 const SOURCE = /^source (lib|\.)\/([\w-]+)\.sh$/gm
-// Commands and user data have little room, and nodes have no use for these lines.
-const LINTER_DIRECTIVE = /^ *# shellcheck .*\n/gm
-
-const COMMENT_LINE = /^ *# .*\n/gm
-
-/** Users' settings share the command. In a here-document, a comment may belong to a file that the script writes. */
-export const withoutComments = (source: string): string =>
-  source.replace(/(?<!<)<<(?!<)/.test(source) ? LINTER_DIRECTIVE : COMMENT_LINE, '')
-
-/** What a script may name in `source ./NAME.sh`, by NAME. */
-export type Siblings = Readonly<Record<string, string>>
-
 /**
  * A shell script with each file in place of the first line `source lib/NAME.sh` or `source ./NAME.sh` that
  * names it.
+ * @param siblings the files that it may name as `./NAME.sh`
  * @throws Error if it names a file that does not exist, which would be a bug
  */
-export function linkShell(script: string, siblings: Siblings = {}): string {
+export function linkShell(script: string, siblings: Library = {}): string {
   const included = new Set<string>()
   const link = (source: string): string =>
     source.replace(SOURCE, (line, folder: string, name: string) => {

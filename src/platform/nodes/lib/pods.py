@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from contextlib import suppress
 
-from lib import kube, pages
+from lib import kube, pages, pulls
 
 # Enough to reach the first line of a Go panic, which its stack trace follows.
 LOG_LINES = 200
@@ -102,7 +102,7 @@ def _waiting_reasons(pod: kube.Object) -> list[str]:
 
 def is_unpulled(pod: kube.Object) -> bool:
     """Whether the pull of one of its images has failed."""
-    return any('ImagePull' in reason or 'ErrImage' in reason for reason in _waiting_reasons(pod))
+    return any(reason in pulls.UNPULLED for reason in _waiting_reasons(pod))
 
 
 def trouble_of(pod: kube.Object) -> str:

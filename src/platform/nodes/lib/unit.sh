@@ -1,4 +1,5 @@
 # The one way to restart RKE2. A UNIT is rke2-server or rke2-agent.
+source lib/detach.sh
 source lib/processes.sh
 
 unit_state() { systemctl is-active "$1" || true; }
@@ -57,7 +58,7 @@ restart_rke2() {
   if [ "${2:-}" = leave ] || [ -z "$etcd" ]; then
     end_api_server "$api"
   elif [ "$api" ]; then
-    setsid bash -c "$(declare -f unit_state living on_node send_signal await_end end_api_server_with_etcd)"'
-      end_api_server_with_etcd "$@"' rke2-action "$api" "$etcd" </dev/null >/dev/null 2>&1 3>&- 9>&- &
+    detach bash -c "$(declare -f unit_state living on_node send_signal await_end end_api_server_with_etcd)"'
+      end_api_server_with_etcd "$@"' rke2-action "$api" "$etcd"
   fi
 }

@@ -1,7 +1,7 @@
 import { stripVTControlCharacters } from 'node:util'
 import { expect, test } from '@jest/globals'
+import type { Report } from '../../../../src/actions/verify-ha/report/report.ts'
 import { reportText } from '../../../../src/entry/cli/screen/report-text.ts'
-import type { Report } from '../../../../src/verify/report/report.ts'
 
 const finding = { claim: '', evidence: [], figures: [], seconds: 1 }
 

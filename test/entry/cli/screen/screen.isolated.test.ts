@@ -1,10 +1,10 @@
 import { stripVTControlCharacters } from 'node:util'
 import { expect, jest, test } from '@jest/globals'
+import { logReport } from '../../../../src/actions/verify-ha/report/log-report.ts'
+import type { Report } from '../../../../src/actions/verify-ha/report/report.ts'
 import { liveScreen, plainScreen } from '../../../../src/entry/cli/screen/screen.ts'
 import { nodesAre, progressOf } from '../../../../src/runtime/events.ts'
 import { createLog } from '../../../../src/runtime/log.ts'
-import { logReport } from '../../../../src/verify/report/log-report.ts'
-import type { Report } from '../../../../src/verify/report/report.ts'
 
 const finding = { name: 'etcd', detail: 'no quorum', figures: [], remedy: 'Look.', status: 'fail' } as const
 const report = { cluster: 'demo', verdict: 'fail', findings: [finding] } as unknown as Report

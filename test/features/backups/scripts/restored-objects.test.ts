@@ -1,6 +1,6 @@
 import { mkdirSync } from 'node:fs'
 import { expect, test } from '@jest/globals'
-import { adoptRestored, compareRestored } from '../../../../src/features/backups/platform/restore-scripts.ts'
+import { adoptRestored, compareRestored } from '../../../../src/features/backups/restore-scripts.ts'
 import { createServingMachine } from '../../../platform/nodes/scripts/serving-machine.ts'
 
 const field = (number: number, ...parts: (Buffer | string)[]) => {

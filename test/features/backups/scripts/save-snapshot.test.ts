@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals'
-import { saveSnapshotScript } from '../../../../src/features/backups/platform/backup-scripts.ts'
+import { saveSnapshotScript } from '../../../../src/features/backups/backup-scripts.ts'
 import { createMachine } from '../../../platform/nodes/scripts/machine.ts'
 
 function save(output: string) {

@@ -2,7 +2,7 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
 import { expect, test } from '@jest/globals'
-import { findImages, loadImage } from '../../../../src/features/container-images/platform/image-scripts.ts'
+import { findImages, loadImage } from '../../../../src/features/container-images/image-scripts.ts'
 import { commandLine } from '../../../../src/platform/nodes/script.ts'
 import { answerIn, createMachine } from '../../../platform/nodes/scripts/machine.ts'
 

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals'
-import { importImages } from '../../../../src/features/machine-images/platform/bake-scripts.ts'
+import { importImages } from '../../../../src/features/machine-images/bake-scripts.ts'
 import { createMachine } from '../../../platform/nodes/scripts/machine.ts'
 
 const DATA = '/var/lib/rancher/rke2'

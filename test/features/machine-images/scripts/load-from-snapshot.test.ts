@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSyn
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, test } from '@jest/globals'
-import boot from '../../../../src/platform/nodes/scripts/boot/boot.sh'
+import boot from '../../../../src/platform/nodes/scripts/rke2/boot.sh'
 
 const home = mkdtempSync(join(tmpdir(), 'snapshot-'))
 afterAll(() => rmSync(home, { recursive: true, force: true }))

@@ -1,6 +1,6 @@
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { expect, test } from '@jest/globals'
-import { joinScript, restoreMachine } from '../../../../src/features/own-machines/platform/machine-scripts.ts'
+import { joinScript, restoreMachine } from '../../../../src/features/own-machines/machine-scripts.ts'
 import { commandLine } from '../../../../src/platform/nodes/script.ts'
 import { createMachine, FAKE_SYSTEMCTL } from '../../../platform/nodes/scripts/machine.ts'
 

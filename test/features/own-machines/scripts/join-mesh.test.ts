@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals'
 import { findCause } from '../../../../src/decisions/failures/causes.ts'
-import { joinMesh, restoreMachine } from '../../../../src/features/own-machines/platform/machine-scripts.ts'
+import { joinMesh, restoreMachine } from '../../../../src/features/own-machines/machine-scripts.ts'
 import { createMachine, FAKE_SYSTEMCTL } from '../../../platform/nodes/scripts/machine.ts'
 
 const KEY = 'tskey-auth-5ecre7'

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals'
-import { awaitNode, loseLinkScript } from '../../../../src/features/own-machines/verify/lose-link.ts'
+import { awaitNode, loseLinkScript } from '../../../../src/features/own-machines/lose-link.ts'
 import { createMachine } from '../../../platform/nodes/scripts/machine.ts'
 
 test('the link is suspended for a while, and comes back by itself; a controller may exit meanwhile', () => {

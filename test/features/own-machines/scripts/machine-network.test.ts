@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals'
-import { checkMachine } from '../../../../src/features/own-machines/platform/machine-scripts.ts'
+import { checkMachine } from '../../../../src/features/own-machines/machine-scripts.ts'
 import { commandLine } from '../../../../src/platform/nodes/script.ts'
 import { answerIn, createMachine } from '../../../platform/nodes/scripts/machine.ts'
 

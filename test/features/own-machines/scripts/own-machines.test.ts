@@ -1,10 +1,7 @@
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs'
 import { expect, test } from '@jest/globals'
-import {
-  checkMachine,
-  restoreMachine,
-} from '../../../../src/features/own-machines/platform/machine-scripts.ts'
-import { installBalancer } from '../../../../src/platform/balancer/balancer-scripts.ts'
+import { checkMachine, restoreMachine } from '../../../../src/features/own-machines/machine-scripts.ts'
+import { installBalancer } from '../../../../src/features/own-machines/pair-scripts.ts'
 import { commandLine } from '../../../../src/platform/nodes/script.ts'
 import {
   answerIn,

@@ -5,10 +5,10 @@ import {
   checkMachine,
   findRke2,
   restoreMachine,
-} from '../../../../src/features/own-machines/platform/machine-scripts.ts'
-import { dropData } from '../../../../src/platform/nodes/recovery-scripts.ts'
+} from '../../../../src/features/own-machines/machine-scripts.ts'
+import { dropData } from '../../../../src/features/recover/recovery-scripts.ts'
+import { downloadRke2 } from '../../../../src/features/upgrade/upgrade-scripts.ts'
 import { installRke2 } from '../../../../src/platform/nodes/scripts.ts'
-import { downloadRke2 } from '../../../../src/platform/nodes/upgrade-scripts.ts'
 import { createMachine, FAKE_SYSTEMCTL } from '../../../platform/nodes/scripts/machine.ts'
 
 const DATA = '/var/lib/rancher/rke2'

@@ -2,10 +2,7 @@ import { execFileSync } from 'node:child_process'
 import { randomUUID } from 'node:crypto'
 import { gunzipSync } from 'node:zlib'
 import { beforeAll, describe, expect, test } from '@jest/globals'
-import {
-  checkMachine,
-  restoreMachine,
-} from '../../../../src/features/own-machines/platform/machine-scripts.ts'
+import { checkMachine, restoreMachine } from '../../../../src/features/own-machines/machine-scripts.ts'
 import { defineScript } from '../../../../src/platform/nodes/define-script.ts'
 import type { Script } from '../../../../src/platform/nodes/node-runner.ts'
 import { commandLine } from '../../../../src/platform/nodes/script.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals'
-import { awaitResumed, findBelongings } from '../../../../src/features/saves/platform/save-scripts.ts'
+import { awaitResumed, findBelongings } from '../../../../src/features/saves/save-scripts.ts'
 import { createServer } from '../../../platform/nodes/scripts/serving-machine.ts'
 
 const [BEFORE, SAVED, AFTER] = ['01', '02', '03'].map((day) => `2026-01-${day}T00:00:00Z`)

@@ -1,7 +1,7 @@
 import { gzipSync } from 'node:zlib'
+import { readWorkloads, type WorkloadQuery } from '../../../../src/features/diagnosis/read-workloads.ts'
 import type { NodeRunner, Script } from '../../../../src/platform/nodes/node-runner.ts'
 import { outcomeOf } from '../../../../src/platform/nodes/outcome.ts'
-import { readWorkloads, type WorkloadQuery } from '../../../../src/platform/nodes/read-workloads.ts'
 import { commandLine } from '../../../../src/platform/nodes/script.ts'
 import { createServingMachine } from './serving-machine.ts'
 

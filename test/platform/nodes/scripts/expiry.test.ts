@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, test } from '@jest/globals'
 import timer from '../../../../src/platform/nodes/lib/timer.sh'
-import boot from '../../../../src/platform/nodes/scripts/boot/boot.sh'
+import boot from '../../../../src/platform/nodes/scripts/rke2/boot.sh'
 import clock from './virtual-clock.sh'
 
 const NOW = 1_800_000_000

@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process'
 import { expect, test } from '@jest/globals'
-import boot from '../../../../src/platform/nodes/scripts/boot/boot.sh'
+import boot from '../../../../src/platform/nodes/scripts/rke2/boot.sh'
 
 const program = /^hold_updates\(\)[\s\S]*?^\}/m.exec(boot)?.[0]
 const run = (before: string) =>

@@ -3,8 +3,8 @@ import { dirname, join } from 'node:path'
 import { beforeAll, expect, test } from '@jest/globals'
 import { buildArtifacts } from '../../../../local-cloud/src/simulated-rke2/artifacts.ts'
 import { imageLists } from '../../../../local-cloud/src/simulated-rke2/helm/images.ts'
+import { downloadRke2 } from '../../../../src/features/upgrade/upgrade-scripts.ts'
 import { installRke2 } from '../../../../src/platform/nodes/scripts.ts'
-import { downloadRke2 } from '../../../../src/platform/nodes/upgrade-scripts.ts'
 import { createMachine, FAKE_SYSTEMCTL } from './machine.ts'
 
 const [OLD, NEW] = ['v1.35.4+rke2r1', 'v1.36.6+rke2r1']

@@ -6,7 +6,7 @@ import { beforeAll, expect, test } from '@jest/globals'
 import { buildArtifacts } from '../../../../local-cloud/src/simulated-rke2/artifacts.ts'
 import { importArchives } from '../../../../local-cloud/src/simulated-rke2/kubelet/images.ts'
 import { findCause } from '../../../../src/decisions/failures/causes.ts'
-import { restoreMachine } from '../../../../src/features/own-machines/platform/machine-scripts.ts'
+import { restoreMachine } from '../../../../src/features/own-machines/machine-scripts.ts'
 import { installRke2 } from '../../../../src/platform/nodes/scripts.ts'
 import { createMachine, FAKE_SYSTEMCTL } from './machine.ts'
 

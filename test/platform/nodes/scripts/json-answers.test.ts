@@ -1,12 +1,12 @@
 import { expect, test } from '@jest/globals'
 import * as z from 'zod'
-import { awaitBalancer, checkSide } from '../../../../src/platform/balancer/balancer-scripts.ts'
+import { balancerScript } from '../../../../src/actions/verify-ha/checks/probes/balancer-script.ts'
+import { findDrill } from '../../../../src/features/drills/writer-scripts.ts'
+import { awaitBalancer, checkSide } from '../../../../src/features/own-machines/pair-scripts.ts'
+import { checkSettings } from '../../../../src/features/upgrade/upgrade-scripts.ts'
 import { defineScript } from '../../../../src/platform/nodes/define-script.ts'
 import { ready } from '../../../../src/platform/nodes/scripts.ts'
-import { checkSettings } from '../../../../src/platform/nodes/upgrade-scripts.ts'
-import { balancerScript } from '../../../../src/verify/checks/probes/balancer-script.ts'
-import { findDrill } from '../../../../src/verify/drills/writer-scripts.ts'
-import { runScript } from '../../../verify/checks/run-script.ts'
+import { runScript } from '../../../actions/verify-ha/checks/run-script.ts'
 
 const TEXT = 'say "grüß" & 100%s \\n\\'
 const PRINT = `printf '%s\\n' '${TEXT}'`

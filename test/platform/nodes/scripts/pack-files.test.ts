@@ -5,7 +5,7 @@ import {
   type CollectedFiles,
   collectClusterFiles,
   collectNodeFiles,
-} from '../../../../src/platform/nodes/collect-files.ts'
+} from '../../../../src/features/diagnosis/collect-files.ts'
 import type { NodeRunner } from '../../../../src/platform/nodes/node-runner.ts'
 import { outcomeOf } from '../../../../src/platform/nodes/outcome.ts'
 import { createMachine } from './machine.ts'

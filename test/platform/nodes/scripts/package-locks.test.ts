@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals'
 import * as z from 'zod'
-import { restoreMachine } from '../../../../src/features/own-machines/platform/machine-scripts.ts'
+import { restoreMachine } from '../../../../src/features/own-machines/machine-scripts.ts'
 import { defineScript } from '../../../../src/platform/nodes/define-script.ts'
 import { createMachine, FAKE_SYSTEMCTL } from './machine.ts'
 

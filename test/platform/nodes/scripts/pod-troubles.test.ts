@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals'
 import * as z from 'zod'
 import { defineScript, pythonFunction } from '../../../../src/platform/nodes/define-script.ts'
-import listTroubles from '../../../../src/platform/nodes/scripts/logs/list-troubles.py'
+import listTroubles from '../../../../src/platform/nodes/scripts/shared/list-troubles.py'
 import { createServer } from './serving-machine.ts'
 
 const script = defineScript({

@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals'
 import { findCause } from '../../../../src/decisions/failures/causes.ts'
-import { checkMachine } from '../../../../src/features/own-machines/platform/machine-scripts.ts'
+import { checkMachine } from '../../../../src/features/own-machines/machine-scripts.ts'
 import { ready } from '../../../../src/platform/nodes/scripts.ts'
 import { createMachine } from './machine.ts'
 

@@ -3,16 +3,19 @@ import { join } from 'node:path'
 import { expect, test } from '@jest/globals'
 import * as z from 'zod'
 import { findCause } from '../../../../src/decisions/failures/causes.ts'
-import { copyOf } from '../../../../src/decisions/recovery/recovery-plan.ts'
-import { adoptRestored, restoreSnapshot } from '../../../../src/features/backups/platform/restore-scripts.ts'
-import { importImages } from '../../../../src/features/machine-images/platform/bake-scripts.ts'
-import { restoreMachine } from '../../../../src/features/own-machines/platform/machine-scripts.ts'
-import { pauseNode } from '../../../../src/features/saves/platform/save-scripts.ts'
+import { adoptRestored, restoreSnapshot } from '../../../../src/features/backups/restore-scripts.ts'
+import { importImages } from '../../../../src/features/machine-images/bake-scripts.ts'
+import { restoreMachine } from '../../../../src/features/own-machines/machine-scripts.ts'
+import { copyOf } from '../../../../src/features/recover/recovery-plan.ts'
+import { copyData, dropData, resetMembers } from '../../../../src/features/recover/recovery-scripts.ts'
+import { pauseNode } from '../../../../src/features/saves/save-scripts.ts'
 import { registerAgain } from '../../../../src/platform/nodes/agent-nodes.ts'
 import { defineScript } from '../../../../src/platform/nodes/define-script.ts'
-import { setAsideMember } from '../../../../src/platform/nodes/drain-scripts.ts'
-import { copyData, dropData, resetMembers } from '../../../../src/platform/nodes/recovery-scripts.ts'
-import { addServerName, redirectAgent } from '../../../../src/platform/nodes/repair-scripts.ts'
+import {
+  addServerName,
+  redirectAgent,
+  setAsideMember,
+} from '../../../../src/platform/nodes/repair-scripts.ts'
 import fakeContainers from './fake-containers.sh'
 import { createMachine, FAKE_SYSTEMCTL } from './machine.ts'
 

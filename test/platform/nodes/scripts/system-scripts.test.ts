@@ -1,10 +1,10 @@
 import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { expect, test } from '@jest/globals'
+import { readyNodes } from '../../../../src/features/drills/probe-scripts.ts'
 import { defineScript, pythonProgram } from '../../../../src/platform/nodes/define-script.ts'
 import presetCharts from '../../../../src/platform/nodes/scripts/rke2/preset-charts.py'
 import { awaitSystem, servicePool } from '../../../../src/platform/nodes/system-scripts.ts'
-import { readyNodes } from '../../../../src/verify/drills/probe-scripts.ts'
 import { releaseTable } from './helm-releases.ts'
 import { createServingMachine, NOTHING } from './serving-machine.ts'
 

@@ -1,0 +1,48 @@
+import { cloudInput } from '../../decisions/settings/cloud-input.ts'
+import { inputs } from '../../decisions/settings/inputs.ts'
+import { jobStatusInput } from '../../decisions/settings/lifetime.ts'
+import { defineOperation, endJob, runInFrame } from '../../entry/define-operation.ts'
+import { confirmTtlInput, inputsOf } from '../../entry/inputs-of.ts'
+import { clusterOutputs, costOutput, nameOutput, reportOutputs } from '../../entry/outputs.ts'
+import { verifyInputs, waitForInput } from '../verify-ha/verify-inputs.ts'
+
+/** The root action: brings the whole cluster up in one process, and proves that it is highly available. */
+export const cluster = defineOperation({
+  id: '.',
+  name: 'Highly available RKE2 cluster',
+  description:
+    'Creates and tests an RKE2 cluster with Cilium: on the runner without an account, or highly available on AWS without SSH.',
+  icon: 'layers',
+  inputs: inputsOf({
+    ...cloudInput,
+    ...inputs,
+    ...confirmTtlInput,
+    ...waitForInput,
+    ...verifyInputs,
+    ...jobStatusInput,
+  }),
+  withoutName: 'create',
+  outputs: {
+    ...nameOutput,
+    ...clusterOutputs,
+    ...costOutput,
+    'kubeconfig-path': 'Path of the admin kubeconfig, readable in this job only.',
+    ...reportOutputs,
+    verdict: '`pass` or `fail`, or `pending` with `wait-for: nodes`.',
+  },
+  run: async (given, io): Promise<unknown> => runInFrame((await import('./operation.ts')).up, given, io),
+  post: endJob,
+  command: {
+    name: 'up',
+    position: 10,
+    summary: 'Create and verify a cluster, and optionally run a command against it.',
+    examples: ['up pr-42 --agents 2', 'up pr-42 --teardown always -- npm test'],
+    // The exit code of the user's command replaces job-status, and the command `local` replaces cloud.
+    omit: ['job-status', 'cloud'],
+    // A missing name could mean the job's cluster as well as a new one.
+    withoutName: 'refuse',
+    word: 'cluster-name',
+    takesCommand: true,
+    run: async (call): Promise<number> => (await import('./command.ts')).upCommand(cluster, call),
+  },
+})

@@ -1,0 +1,73 @@
+import { hashSettings } from '../../context/chain.ts'
+import type { Context } from '../../context/context.ts'
+import { runSteps } from '../../context/phase.ts'
+import { finishRestore } from '../../context/resolve-settings.ts'
+import { names } from '../../decisions/state/names.ts'
+import { openApiAccess } from '../../operations/api-access.ts'
+import { lastStep } from '../../operations/last-step.ts'
+import type { Operation } from '../../operations/operation.ts'
+import type { CostOutput } from '../../operations/outputs.ts'
+import { type UpPlan, upPlanner } from '../../operations/plan-start.ts'
+import { runStart } from '../../operations/run-start.ts'
+import { holdOnFailure } from '../../phases/lifetime/hold.ts'
+import { updateJobCluster } from '../../platform/github/job-records.ts'
+import { sourceFor } from '../../platform/machines/find-machines.ts'
+import { nodesAre } from '../../runtime/events.ts'
+import type { Parsed } from '../../runtime/inputs.ts'
+import { pluralize } from '../../runtime/pluralize.ts'
+import { earlyTestPods } from '../verify-ha/checks/test-pods/early-test-pods.ts'
+import { outlivesCredentials, verifyOptions } from '../verify-ha/verify-inputs.ts'
+import type { Verification } from '../verify-ha/verify-run.ts'
+
+/** The whole chain in one process: brings the cluster up, then proves that it is highly available. */
+export const up: Operation<Parsed<Verification>, UpPlan, CostOutput | 'kubeconfig-path'> = {
+  ...upPlanner,
+  cachesProbes: true,
+  repairsRoles: true,
+  isShort: (inputs, io) => !outlivesCredentials(verifyOptions(inputs, io)),
+  work(plan, inputs, io) {
+    const noteSettings = async ({ changes, spec }: Context) => {
+      if (io.isWholeJob) return
+      const seen = hashSettings(changes?.chosen ?? {}, inputs.given)
+      updateJobCluster(io.env, spec.clusterName, { seen })
+    }
+    const connect = (context: Context) => openApiAccess(context, io)
+    const { awaitSystem, ending } = lastStep(io, { verifies: true })
+    const verifiesNow = inputs['wait-for'] !== 'nodes'
+    const testPods = earlyTestPods(verifyOptions(inputs, io))
+    const start = {
+      ...plan,
+      costIo: io,
+      connect,
+      endsInVerification: verifiesNow,
+      ...(verifiesNow && { awaitSystem, startTestPods: testPods.start }),
+    }
+    const startCluster = (context: Context) =>
+      runSteps([() => runStart(context, start), { if: 'failure', run: testPods.delete }])
+    return {
+      phases: [noteSettings, announceNodes, startCluster, finishRestore],
+      ...ending,
+      verify: {
+        ...inputs,
+        restored: plan.restore !== undefined,
+        ...(verifiesNow && { connect, testNamespace: testPods.name }),
+      },
+      onFailure: holdOnFailure,
+      explainsFailure: true,
+      mayDelete: plan.mayDelete,
+    }
+  },
+}
+
+/** Lists the future nodes for the screen. The names of own machines and of a copy's machines are not known yet, so those appear later. */
+async function announceNodes({ changes, copy, log, nodes, spec }: Context): Promise<void> {
+  const { servers, agents } = changes?.nodes ?? (await nodes())
+  if (copy || sourceFor(spec).isInvited || servers.length || agents.length) return
+  const all = (['server', 'agent'] as const).flatMap((role) =>
+    Array.from({ length: spec[`${role}s`] }, (_, index) => ({
+      name: names.node(spec.clusterName, role, index + 1),
+    })),
+  )
+  const size = `${pluralize(spec.servers, 'server')} and ${pluralize(spec.agents, 'agent')}`
+  log.info(`${spec.clusterName} gets ${size}`, nodesAre('requested', all))
+}

@@ -1,0 +1,93 @@
+import type { Context } from '../../context/context.ts'
+import { hasStarted } from '../../context/progress.ts'
+import { resolveVersion } from '../../context/resolve-version.ts'
+import { askServers } from '../../context/running-versions.ts'
+import { unknownRelease } from '../../decisions/rke2/rke2-releases.ts'
+import type { ClusterNodes } from '../../decisions/state/nodes.ts'
+import { compareVersions, isOlder } from '../../decisions/values/compare-versions.ts'
+import { excludes } from '../../decisions/values/version.ts'
+import { runningNodes } from '../../platform/nodes/running-nodes.ts'
+import { distinct } from '../../runtime/distinct.ts'
+import { UserError } from '../../runtime/errors.ts'
+import { settingOf, step } from '../../runtime/next-step.ts'
+import { assertCiliumStarts, assertSettingsKnown, assertStartFits } from './validate-for-version.ts'
+
+/**
+ * The RKE2 version of the existing machines, or of `rke2-version` for a new cluster. It is resolved once per cluster, as a channel
+ * may move between two runs.
+ * @throws UserError when the version can't be resolved, or differs from that of existing machines without a running cluster
+ */
+export async function chooseVersion(context: Context, existing: ClusterNodes): Promise<string> {
+  const { spec, log } = context
+  if (context.copy) return context.copy.rke2Version
+  const version = await findVersion(context, existing)
+  assertSettingsKnown(spec, version)
+  if (!existing.servers.length) {
+    assertCiliumStarts(context, version)
+    assertStartFits(spec, version)
+  }
+  const userSettings = [spec.rke2Config, spec.rke2ServerConfig, spec.rke2AgentConfig, spec.ciliumValues]
+  const hasUserSettings = userSettings.some((settings) => Object.keys(settings).length > 0)
+  const unknown = unknownRelease(version, hasUserSettings)
+  if (unknown) log.warning(`rke2-version: ${unknown}`)
+  return version
+}
+
+async function findVersion(context: Context, { servers, agents }: ClusterNodes): Promise<string> {
+  const { spec, log, changes } = context
+  // A restore ignores agents: those that have outlived all servers may be older than the snapshot.
+  const nodes = spec.restoreFrom ? servers : [...servers, ...agents]
+  const known = nodes.find((node) => node.rke2Version)?.rke2Version
+  if (known === undefined) return resolveVersion(spec, log, context.signal)
+  const asked = spec.rke2Version
+  const isChannel = !asked.startsWith('v')
+  // Only the channel's server knows whether stable or latest has moved on, so this is logged either way.
+  if (changes?.progress === 'started' && 'rke2-version' in changes.chosen && isChannel)
+    log.info(
+      `${spec.clusterName} stays on RKE2 ${known}, because rke2-version ${asked} only selects the version of a new cluster. To upgrade, run ${step('upgrade', { 'rke2-version': asked })}`,
+    )
+  if (excludes(asked, known) && !(await hasStarted(context))) throw launchedForAnother(spec, known)
+  return known
+}
+
+/** The error for a minor or exact `rke2-version` that not all machines of an existing cluster run; undefined if they do. */
+export async function findVersionConflict(context: Context): Promise<UserError | undefined> {
+  const { changes, copy, spec } = context
+  const asked = spec.rke2Version
+  if (copy || !asked.startsWith('v')) return undefined
+  const nodes = await context.nodes()
+  const launched = nodes.servers.flatMap(({ rke2Version }) => rke2Version || [])
+  if (changes?.progress !== 'started') {
+    const other = launched.find((version) => excludes(asked, version))
+    return other ? launchedForAnother(spec, other) : undefined
+  }
+  // After an interrupted upgrade, only the agents may be behind.
+  const [running] = await askServers(context, nodes, runningNodes())
+  const ofAgents = (running?.groups ?? []).filter(({ names }) =>
+    nodes.agents.some(({ name }) => names.includes(name)),
+  )
+  const agentVersions = ofAgents.flatMap(({ version }) => version || [])
+  const versions = distinct([...launched, ...agentVersions]).toSorted(compareVersions)
+  const newest = versions.at(-1)
+  if (!newest || !versions.some((version) => excludes(asked, version))) return undefined
+  const askedRelease = asked.includes('+') ? asked : `${asked}.0+rke2r1`
+  const isDowngrade = excludes(asked, newest) && isOlder(askedRelease, newest)
+  const advice = isDowngrade
+    ? `RKE2 can’t be downgraded, so set ${settingOf('rke2-version', newest)}`
+    : `To upgrade the cluster, run ${step('upgrade', { 'rke2-version': asked })}`
+  return new UserError(
+    `rke2-version: ${spec.clusterName} runs RKE2 ${versions.join(' and ')}, not ${asked}`,
+    {
+      code: 'version-mismatch',
+      hint: `Nothing was changed. ${advice}. To use or repair the cluster as it is, leave out rke2-version.`,
+    },
+  )
+}
+
+const launchedForAnother = (spec: Context['spec'], known: string) => {
+  const message = `rke2-version: the machines of ${spec.clusterName} were launched for RKE2 ${known}, not for ${spec.rke2Version}`
+  return new UserError(message, {
+    code: 'version-mismatch',
+    hint: `Set ${settingOf('rke2-version', known)}, or choose another cluster-name. Nothing was changed.`,
+  })
+}

@@ -1,0 +1,89 @@
+import type { Context } from '../../context/context.ts'
+import { hasStarted } from '../../context/progress.ts'
+import { assertLaunchable } from '../../context/unknown-settings.ts'
+import { hasMajority, runRecoverHint } from '../../decisions/machines/join-plan.ts'
+import { allResources, missingResources } from '../../decisions/machines/new-resources.ts'
+import type { QuotaUse } from '../../decisions/machines/quota.ts'
+import type { ClusterNodes } from '../../decisions/state/nodes.ts'
+import { quorumOf } from '../../decisions/state/quorum.ts'
+import type { Tags } from '../../decisions/state/tags.ts'
+import { isDown } from '../../phases/nodes/await-nodes.ts'
+import { awaitServer } from '../../platform/nodes/scripts.ts'
+import { throwAll, UserError } from '../../runtime/errors.ts'
+import type { Choice } from './choose-machines.ts'
+import { refusalsOf, tryLaunches } from './plan-permissions.ts'
+import { exceededQuotas, planQuotas } from './plan-quotas.ts'
+import { planResources } from './plan-resources.ts'
+
+/**
+ * Checks the account's quotas before anything is created, as far as they may be read: AWS itself would report one after another,
+ * halfway through. Skipped when no machine is missing.
+ * @throws UserError with each quota that would be exceeded
+ */
+export async function checkQuotas(context: Context, choice: Choice): Promise<void> {
+  const { spec, log } = context
+  const { launches } = choice
+  if (!launches.length) return
+  const plan = { ...choice, spec }
+  const planned = await planQuotas(context, { launches, created: allResources(plan) })
+  if (planned.unknown)
+    log[planned.isUnexpected ? 'warning' : 'info'](`some quotas could not be checked: ${planned.unknown}`)
+  if (!exceededQuotas(planned).length) return
+  // Some resources may exist from an interrupted run. They are looked up only now, because that doubles the number of calls.
+  const created = missingResources(plan, await planResources(context, choice))
+  const exceeded = exceededQuotas(await planQuotas(context, { launches, created }))
+  if (exceeded.length) throw quotaError(exceeded)
+}
+
+function quotaError(exceeded: readonly QuotaUse[]): UserError {
+  const lines = exceeded.map(
+    ({ name, value, used, needed }) =>
+      `${name}: the limit is ${value}, ${used} are in use, and ${needed} more are needed`,
+  )
+  const advice = exceeded.map(({ serviceCode, code, instead }) => `(${serviceCode}, ${code}), or ${instead}`)
+  return new UserError(lines.join('\n'), {
+    code: 'quota-exceeded',
+    hint: `Request an increase in Service Quotas ${advice.join('; ')}. Nothing was changed.`,
+  })
+}
+
+/**
+ * Tries the launches with EC2's DryRun before anything is created: an account on the free plan may not launch most instance types. Other
+ * refusals are left to the launch itself, as a dry run without the cluster's own security group is no proof.
+ * @throws UserError when AWS refuses this account a launch
+ */
+export async function checkLaunches(context: Context, choice: Choice, tags: Tags): Promise<void> {
+  if (!choice.launches.length) return
+  assertLaunchable(context)
+  // Policies may allow only launches with the cluster's tags.
+  const tried = await tryLaunches(context, choice, tags)
+  throwAll(
+    refusalsOf(tried).flatMap(({ message, hint }) =>
+      hint ? [new UserError(message, { code: 'launch-refused', hint: `${hint} Nothing was changed.` })] : [],
+    ),
+  )
+}
+
+/**
+ * If most servers are missing, asks the others for the members of etcd before any replacement is launched: without a quorum none could join.
+ * A server that does not answer proves nothing.
+ * @throws UserError when too few members have a machine, running or not
+ */
+export async function checkQuorum(context: Context, { servers }: ClusterNodes): Promise<void> {
+  const running = servers.filter(({ state }) => state === 'running')
+  const formerSize = Math.max(0, ...servers.map(({ wanted }) => wanted?.servers ?? 0))
+  const areMajorityOf = (size: number) => servers.length >= quorumOf(size).needed
+  if (!running.length || areMajorityOf(Math.max(formerSize, context.spec.servers))) return
+  if (!(await hasStarted(context))) return
+  const outcomes = await context.runner.run(awaitServer({ withinSeconds: 0 }), running)
+  const memberLists = outcomes.map((outcome) => (outcome.ok ? outcome.answer.members : []))
+  const members = memberLists.find((list) => list.length > 1)
+  // A recovery that was interrupted has stopped etcd, which then lists no members.
+  const isStopped = outcomes.every((outcome) => outcome.ok && outcome.answer.data && isDown(outcome.answer))
+  const isQuorumLost = members ? !hasMajority(members, servers) : isStopped && !areMajorityOf(formerSize)
+  if (!isQuorumLost) return
+  throw new UserError(
+    `most of the ${members?.length ?? formerSize} etcd members have no machine in this cluster. Without a quorum, no new server can join`,
+    { code: 'quorum-lost', hint: `Nothing was launched. ${runRecoverHint()}` },
+  )
+}

@@ -1,0 +1,65 @@
+import * as z from 'zod'
+import { NEW_CLUSTER, type Setting } from '../../decisions/settings/setting.ts'
+import { s3UrlFault } from '../../decisions/values/s3-url.ts'
+import { checked, count, duration, durationOrNone, flag } from '../../decisions/values/values.ts'
+
+export const MOST_BACKUPS = 1000
+
+/** Backups of a cluster, and a new cluster from one. */
+export const backupSettings = {
+  'backup-to': {
+    schema: checked(s3UrlFault).optional(),
+    description:
+      'Where to store backups: s3://BUCKET/FOLDER. Each cluster gets a subfolder. The cluster remembers it.',
+    onChange: 'applied',
+    actions: ['backup'],
+    valueName: 'S3-URL',
+    steps: ['install-cilium'],
+  },
+  'backup-every': {
+    schema: durationOrNone
+      .refine((seconds) => seconds === 0 || seconds >= 60, 'must be at least 1m, or 0s')
+      .optional(),
+    description:
+      'Backup interval, such as 6h, or 1d for midnight UTC. 0s ends scheduled backups. Requires `backup-to`.',
+    onChange: 'applied',
+    actions: ['backup'],
+    steps: ['install-cilium'],
+  },
+  'backup-keep': {
+    schema: count(1, MOST_BACKUPS, 'backups').prefault('14'),
+    description: 'Number of backups to keep in S3. Older ones are deleted once a new backup is verified.',
+    onChange: 'applied',
+    actions: ['backup'],
+    steps: ['install-cilium'],
+  },
+  'restore-from': {
+    schema: checked((text) => (text.includes('://') ? s3UrlFault(text) : undefined)).optional(),
+    description:
+      'Create the cluster from an etcd snapshot: a file, s3://BUCKET/KEY, or an S3 folder with one cluster’s snapshots, of which the newest is used.',
+    onChange: NEW_CLUSTER,
+    actions: [],
+    valueName: 'FILE|S3-URL',
+  },
+  'restore-token-file': {
+    schema: z.string().optional(),
+    description:
+      'File with the original cluster’s token (/var/lib/rancher/rke2/server/token). rke2-action’s own backups need it only if their key is missing from Parameter Store.',
+    onChange: 'not-kept',
+    actions: [],
+  },
+  'restore-max-age': {
+    schema: duration.optional(),
+    description:
+      'Refuse to restore a snapshot older than this, so that a nightly test notices when backups stop.',
+    onChange: 'not-kept',
+    actions: [],
+  },
+  isolate: {
+    schema: flag.optional(),
+    description:
+      'Restore without agents, into a VPC with no outbound access. With `false`, workloads start with the original cluster’s credentials. Default: `true`.',
+    onChange: { ...NEW_CLUSTER, implied: (stored) => stored['restore-from'] !== undefined },
+    actions: [],
+  },
+} as const satisfies Record<string, Setting>

@@ -1,0 +1,30 @@
+import type { Setting } from '../../decisions/settings/setting.ts'
+import { s3UrlFault } from '../../decisions/values/s3-url.ts'
+import { checked, list } from '../../decisions/values/values.ts'
+import { isFile } from '../../runtime/read-text-file.ts'
+import { imageSourceFault } from './image-name.ts'
+
+const MOST = 100
+
+/** The user's container images. */
+export const containerImageSettings = {
+  images: {
+    schema: list((item) => (isFile(item) ? undefined : imageSourceFault(item)))
+      .refine((items) => items.length <= MOST, `must not have more than ${MOST} items`)
+      .prefault(''),
+    description:
+      'Container images to load into every node: names in Docker or Podman (shop:pr), or archives (app.tar).',
+    onChange: 'not-kept',
+    actions: ['load-images', 'local'],
+    shortHelp: 4,
+    steps: ['install-cilium'],
+  },
+  'images-bucket': {
+    schema: checked(s3UrlFault).optional(),
+    description:
+      'Your own bucket for transferring images: s3://BUCKET/FOLDER. Default: one that is deleted with the cluster.',
+    onChange: 'applied',
+    actions: ['load-images'],
+    steps: ['install-cilium'],
+  },
+} as const satisfies Record<string, Setting>

@@ -1,0 +1,10 @@
+// What this feature's programs may also name in `from lib import …`.
+export { default as dependencies } from './scripts/lib/dependencies.py'
+export { default as events } from './scripts/lib/events.py'
+export { default as history } from './scripts/lib/history.py'
+export { default as hosts } from './scripts/lib/hosts.py'
+export { default as logs } from './scripts/lib/logs.py'
+export { default as recorder } from './scripts/lib/recorder.py'
+export { default as releases } from './scripts/lib/releases.py'
+export { default as snapshot } from './scripts/lib/snapshot.py'
+export { default as statuses } from './scripts/lib/statuses.py'

@@ -1,0 +1,55 @@
+import { chartMinors } from '../../decisions/cilium/cilium-chart.ts'
+import { duplicates, eachMachine, eachNode, type SiteCheck } from './machine-facts.ts'
+
+/** Larger clock differences break certificates and leases. */
+const CLOCK_SECONDS = 5
+
+export const wrongClock = eachMachine(
+  ({ facts: { clock } }) =>
+    clock !== null &&
+    Math.abs(clock) > CLOCK_SECONDS &&
+    `its clock is ${Math.abs(clock).toFixed(0)} s ${clock > 0 ? 'ahead' : 'behind'}: turn on time synchronization (timedatectl set-ntp true)`,
+)
+
+/** RFC 1123, as Kubernetes wants the names of nodes; in one label, since RKE2's name has no domain. */
+const NODE_NAME = /^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$/
+
+export const invalidHostname = eachNode(
+  ({ facts: { hostname } }) =>
+    (hostname === 'localhost' || !NODE_NAME.test(hostname)) &&
+    `a node can’t be named ${hostname === 'localhost' ? hostname : JSON.stringify(hostname)}. Rename the machine using only letters, digits and hyphens: hostnamectl set-hostname ${validName(hostname)}`,
+)
+
+/** A valid node name, derived from `hostname`. */
+const validName = (hostname: string): string =>
+  hostname
+    .toLowerCase()
+    .replaceAll(/[^a-z0-9]+/g, '-')
+    .slice(0, 63)
+    .replaceAll(/^-+|-+$/g, '')
+    .replace(/^(localhost)?$/, 'node-1')
+
+export const sameHostname: SiteCheck = ({ machines }) =>
+  duplicates(machines, 'hostname', 'Nodes are named after their hostname: rename one with hostnamectl')
+
+/** Kubernetes' changelog of 1.35: failCgroupV1 is true by default. */
+export const oldControlGroups = eachNode(
+  ({ facts }, { rke2Version }) =>
+    facts.cgroupV1 &&
+    Number(rke2Version.split('.')[1]) >= 35 &&
+    `it uses cgroup v1, which the kubelet of ${rke2Version} does not support. Restart it with systemd.unified_cgroup_hierarchy=1 on the kernel’s command line, or use a newer system`,
+)
+
+export const oldKernel = eachNode(
+  ({ facts: { kernel } }, { rke2Version }) =>
+    chartMinors(rke2Version)[0] >= 18 &&
+    isOldKernel(kernel) &&
+    `Cilium needs Linux 5.10 or newer, or 4.18 on Red Hat 8.10, but this machine has ${kernel}`,
+)
+
+/** Whether the kernel is older than the system requirements of Cilium 1.18 and newer. */
+function isOldKernel(kernel: string): boolean {
+  const [, major = 0, second = 0] = (/^(\d+)\.(\d+)/.exec(kernel) ?? []).map(Number)
+  const isRedHat8 = major === 4 && second >= 18 && /\.el8/.test(kernel)
+  return kernel !== '' && !isRedHat8 && (major < 5 || (major === 5 && second < 10))
+}

@@ -1,0 +1,198 @@
+import * as z from 'zod'
+import { recordFailure } from '../actions/teardown/cluster-owner.ts'
+import {
+  awaitsVerdict,
+  finishVerification,
+  stopVerification,
+} from '../actions/verify-ha/finish-verification.ts'
+import type { LeaseContext } from '../context/acquire-lease.ts'
+import { endChain } from '../context/chain.ts'
+import type { ClusterRef } from '../context/context.ts'
+import { openAccount, openContext } from '../context/open-context.ts'
+import { hasLease, releaseLeases } from '../context/with-lease.ts'
+import { type EndedJob, hasFailed, isCancelled, jobEnd } from '../decisions/settings/job-end.ts'
+import { jobStatusInput } from '../decisions/settings/lifetime.ts'
+import type { ClusterSpec } from '../decisions/settings/spec.ts'
+import { timeTag } from '../decisions/state/tags.ts'
+import { userTags } from '../decisions/state/user-tags.ts'
+import { explainFailure } from '../features/diagnosis/explain-failure.ts'
+import { stopHeartbeat, stopRecorders } from '../features/diagnosis/recording.ts'
+import { hold } from '../phases/lifetime/hold.ts'
+import { renewNow } from '../platform/aws/account.ts'
+import { type AwsClients, awsClients } from '../platform/aws/clients.ts'
+import { currentCloud } from '../platform/aws/cloud.ts'
+import { credentialFault } from '../platform/aws/errors.ts'
+import { callerIdentity } from '../platform/aws/identity.ts'
+import { outagesOfRun } from '../platform/aws/outages.ts'
+import { type JobRecord, states } from '../platform/github/job-files.ts'
+import { allowRenewal, mayRenew } from '../platform/github/renew-credentials.ts'
+import { isByHand } from '../platform/github/run-identity.ts'
+import { stopProcess } from '../runtime/background-process.ts'
+import type { ActionIo, EndedStep } from '../runtime/define-action.ts'
+import { describeError, firstLineOf, JobFailure } from '../runtime/errors.ts'
+import { readInputs } from '../runtime/inputs.ts'
+import { lifeOf } from '../runtime/process-mark.ts'
+import { closeApiAccess } from './api-access.ts'
+import { closeRunnerAddress } from './close-runner-address.ts'
+import { deleteWithJob, reportRunningCluster, SECONDS_AFTER_CANCEL } from './delete-with-job.ts'
+import { summarizeUsage } from './usage-summary.ts'
+
+/**
+ * At the end of the job: deletes the cluster if `teardown` says so, or reports what a cancellation has left.
+ * Then releases the lease.
+ * @param undo rolls back the work of a cancelled step
+ */
+export async function endJob(
+  io: ActionIo<string>,
+  { ended, jobStatus = jobStatusOf(io.env) }: EndedStep,
+  undo?: (record: JobRecord) => Promise<void>,
+): Promise<void> {
+  // A failure here must not prevent the deletion of machines.
+  await closeApiAccess(io, jobStatus).catch((error: unknown) => io.log.warning(describeError(error)))
+  const record = states.record.get(io)
+  if (!record) return
+  // In a container, the runner's signals reach only `docker exec`, and the step would go on creating machines.
+  if (!ended && record.process.pid !== process.pid && lifeOf(record.process.mark) === 'living')
+    await stopProcess(record.process)
+  const job = { ended, status: jobStatus }
+  limitOutages(job, io)
+  await renewLostCredentials(record, io)
+  const lease = leaseContext(record, io)
+  const failure = await awaitVerdict(job, io)
+  let openAddress: JobFailure | undefined
+  try {
+    await stopHeartbeat(record.clusterName, io)
+    if (!ended && record.heldLease) await undo?.(record)
+    const failed = record.failed || failure !== undefined
+    if (hasFailed({ ...job, failed })) await explainFailure(record, io)
+    // A command ends sooner than the job, and so sooner than the job's cloud.
+    if (!currentCloud().endsWithJob || io.isWholeJob)
+      await finishCluster({ ...record, failed }, lease, job, io)
+  } finally {
+    // The next job may have the same address, so the lease goes last.
+    openAddress = await closeRunnerAddress(lease, record, io)
+    if (!record.leavesLease)
+      await releaseLeases(lease).catch((error: unknown) =>
+        io.log.warning(
+          `the lease on ${lease.cluster} could not be released, so other jobs find the cluster busy until the lease expires: ${firstLineOf(error)}`,
+        ),
+      )
+    await stopRecorders(record.clusterName, io)
+  }
+  const jobFailure = openAddress ?? failure
+  if (jobFailure) throw jobFailure
+  if (!io.isWholeJob) endChain(record.clusterName, io, ended && !hasFailed({ ...job, ...record }))
+}
+
+type JobEnding = Pick<EndedJob, 'ended' | 'status'>
+
+/** The runner kills a cancelled job after a few minutes, and its report must come before that. */
+function limitOutages(job: JobEnding, io: ActionIo<string>): void {
+  if (isCancelled(job)) outagesOfRun(io).endWithin(SECONDS_AFTER_CANCEL)
+}
+
+/**
+ * With `wait-for: nodes` the verdict comes now, before the cluster is deleted. A cancelled job has no time for it, and is not green anyway.
+ * @returns why the job fails, if it does. That is logged already, as the deletion may fail too
+ */
+async function awaitVerdict(job: JobEnding, io: ActionIo<string>): Promise<JobFailure | undefined> {
+  if (!awaitsVerdict(io)) return undefined
+  if (!job.ended || isCancelled(job)) {
+    await stopVerification(io)
+    return undefined
+  }
+  try {
+    await finishVerification(io)
+    return undefined
+  } catch (error) {
+    io.log.error(describeError(error))
+    return new JobFailure(firstLineOf(error), { code: 'verification-failed', cause: error })
+  }
+}
+
+async function finishCluster(
+  record: JobRecord,
+  lease: LeaseContext,
+  { ended, status }: JobEnding,
+  io: ActionIo<string>,
+): Promise<void> {
+  const job = { ...record, ended, keepOnFailure: record.hold !== undefined, status }
+  const end = jobEnd(job)
+  const log = io.log.scoped('teardown')
+  const context = openContext(record, { ...io, log })
+  if (end === 'delete') return deleteWithJob(context, { lease, record, cancelled: isCancelled(job) }, io)
+  if (!isByHand(context.run) && isFailedStart(record, status))
+    await recordFailure(context).catch((error: unknown) =>
+      log.info(`a cleanup job that is re-run alone will keep ${record.clusterName}: ${firstLineOf(error)}`),
+    )
+  // When the step itself failed, it has held the cluster already. This is for failures of later steps.
+  const heldUntil = end === 'hold' && !record.failed && (await hold(context, record.hold ?? 0))
+  if (heldUntil) io.output('expires-at', timeTag(heldUntil))
+  if (record.existedBefore && record.teardown === 'on-failure') log.notice(describeKept(record))
+  // Of the six actions, only provision-nodes has `logsOf`.
+  if (record.logsOf)
+    await summarizeUsage(record, status, io).catch((error: unknown) =>
+      io.log.warning(`the summary does not say how to use ${record.clusterName}: ${firstLineOf(error)}`),
+    )
+  if (!isLeftover(job)) return
+  // The run may have been refused, or another one have taken the cluster over.
+  if (record.heldLease && (await hasLease(lease)))
+    await reportRunningCluster(openContext(record, io), io, ended ? 'failed' : 'was interrupted')
+  else if (!ended)
+    io.log.notice(
+      `The run was interrupted and does not hold the lease on ${record.clusterName}. The cluster may belong to another run, so it was not changed.`,
+    )
+}
+
+/**
+ * Whether this step started a new cluster, in a job that did not succeed. Only the job's status counts, as a failed step may have been
+ * tried again. The steps with `logsOf` are those that take a cluster over, which withdraws the record when they are re-run.
+ */
+const isFailedStart = ({ logsOf, heldLease, existedBefore }: JobRecord, status: string): boolean =>
+  logsOf !== undefined && heldLease && !existedBefore && ['failure', 'cancelled'].includes(status)
+
+/** Whether the job leaves an unexpected cluster. Not one that worked before: we must not advise deleting it. */
+function isLeftover(job: EndedJob & Pick<JobRecord, 'isAgeUnknown'>): boolean {
+  const { isAgeUnknown, existedBefore, ended, failed, teardown } = job
+  const isSpared =
+    isAgeUnknown && teardown === 'on-failure' && jobEnd({ ...job, existedBefore: false }) !== 'leave'
+  const mayBeNew = isAgeUnknown || !existedBefore
+  return isSpared || (mayBeNew && (!ended || failed || jobEnd(job) === 'hold'))
+}
+
+const describeKept = ({ clusterName, isAgeUnknown }: JobRecord) =>
+  isAgeUnknown
+    ? `${clusterName} may have worked before this run, as a server didn’t answer. So teardown: on-failure does not delete it`
+    : `${clusterName} existed and worked before this run, so teardown: on-failure does not delete it`
+
+const jobStatusOf = (env: ActionIo['env']): string => readInputs(z.object(jobStatusInput), env)['job-status']
+
+/** @param spec in a post step it includes the job's id, as a step may have emptied the job's directory */
+export function leaseContext(
+  spec: ClusterRef & Partial<Pick<ClusterSpec, 'awsRegion' | 'tags' | 'timeout'> & Pick<JobRecord, 'job'>>,
+  io: ActionIo,
+): LeaseContext & { readonly aws: AwsClients } {
+  const account = openAccount(spec.awsRegion, io, { timeout: spec.timeout })
+  return {
+    ...account,
+    run: { ...account.run, job: spec.job ?? account.run.job },
+    cluster: spec.clusterName,
+    tags: userTags(spec.tags ?? []),
+  }
+}
+
+/**
+ * Assumes the job's role again when its credentials have expired, or the post step of another configure-aws-credentials has removed
+ * them: otherwise the machines would keep running. Errors here are reported by the deletion.
+ */
+export async function renewLostCredentials(
+  { awsRegion, role }: Pick<JobRecord, 'awsRegion' | 'role'>,
+  { log }: Pick<ActionIo, 'log'>,
+  env: NodeJS.ProcessEnv = process.env,
+): Promise<void> {
+  if (!role || !mayRenew(env, role)) return
+  const fault = await callerIdentity(awsClients(awsRegion).sts).then(() => undefined, credentialFault)
+  // They may also expire during the deletion.
+  allowRenewal(role, awsRegion, { env, log })
+  if (fault) await renewNow().catch(() => undefined)
+}

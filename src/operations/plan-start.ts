@@ -1,0 +1,140 @@
+import {
+  assertDeletionAllowed,
+  assertProtectable,
+  assertRestoreUnfinished,
+  assertSameAddress,
+  checkName,
+} from '../actions/provision-nodes/check-request.ts'
+import { findVersionConflict } from '../actions/provision-nodes/choose-version.ts'
+import { findJobCluster } from '../context/chain.ts'
+import type { Context } from '../context/context.ts'
+import type { Copy } from '../context/copy.ts'
+import type { Requested } from '../context/read-spec.ts'
+import { assertLifetimeChosen } from '../context/resolve-lifetime.ts'
+import { settingsOfStep } from '../context/step-settings.ts'
+import type { ClusterNodes } from '../decisions/state/nodes.ts'
+import { assertBucketExists } from '../features/backups/configure-backups.ts'
+import { inheritBackupKeep } from '../features/backups/inherit-keep.ts'
+import { prepareRestore } from '../features/backups/prepare-restore.ts'
+import type { Restore } from '../features/backups/restore-faults.ts'
+import { type ImagePhases, planImages, withBuiltImages } from '../features/container-images/with-images.ts'
+import { assertRoomForPods } from '../features/scale/remove-nodes.ts'
+import { readSurvivingNodes } from '../phases/known-clusters.ts'
+import { lifecycleFor } from '../phases/machine-lifecycle.ts'
+import { assertGroupsDefined } from '../phases/nodes/start-joining.ts'
+import { currentCloud } from '../platform/aws/cloud.ts'
+import type { Chain } from '../platform/github/job-files.ts'
+import type { Env } from '../platform/github/job-store.ts'
+import type { Given, Parsed } from '../runtime/inputs.ts'
+import { step } from '../runtime/next-step.ts'
+import type { Plan, Planner } from './operation.ts'
+import type { PhaseName } from './single-phase.ts'
+import { findUnused, keepReplaceable } from './unstarted.ts'
+
+export interface UpPlan extends Plan {
+  readonly restore?: Restore | undefined
+  readonly copy?: Copy | undefined
+  readonly images: ImagePhases
+  /** Whether the cluster was not running before. */
+  readonly isNew: boolean
+  readonly mayDelete: boolean
+}
+
+/** The planner of `up`, for `plan`. It accepts another version than the cluster runs, to show the upgrade. */
+export const previewPlanner: Planner<unknown, UpPlan> = {
+  finishes: ['save', 'copy', 'creation', 'removal', 'drill'],
+  tolerates: ['settings'],
+  mayBeMissing: true,
+  prepare: async (context, requested) =>
+    inheritBackupKeep(context, await prepareRestore(context, requested), requested.chosen),
+  async plan(context, _, { restore, chosen }: Requested & { restore?: Restore }) {
+    const { changes, copy, spec } = context
+    const getsServer = restore || (await lifecycleFor(spec).hasReturningServer?.(context))
+    const nodes = await (getsServer ? context.nodes() : readSurvivingNodes(context))
+    await assertMachinesFit(context, nodes)
+    assertDeletionAllowed(context)
+    assertProtectable(spec)
+    const isUnknownName = changes?.progress === 'new' && !changes.stored && !nodes.servers.length
+    if (isUnknownName) await checkName(context, chosen)
+    if (spec.backupTo) await assertBucketExists(context)
+    const wasRestored = !restore && 'restore-from' in chosen
+    if (wasRestored) assertRestoreUnfinished(context)
+    if (chosen['balancer-address']) await assertSameAddress(context)
+    const isNew = changes?.progress !== 'started'
+    const images = await planImages(context)
+    assertLifetimeChosen(context)
+    return { steps: [], restore, copy, isNew, images, mayDelete: !wasRestored }
+  },
+}
+
+/** Checks that `up` can run, and finds out whether it restores a backup, starts a copy, or creates or repairs a cluster. */
+export const upPlanner: Planner<unknown, UpPlan> = {
+  ...previewPlanner,
+  async plan(context, options, requested) {
+    const conflict = await findVersionConflict(context)
+    if (conflict) throw conflict
+    return previewPlanner.plan(context, options, requested)
+  },
+}
+
+/** @throws UserError if the settings don't fit the machines that exist */
+async function assertMachinesFit(context: Context, nodes: ClusterNodes): Promise<void> {
+  const { changes, copy, spec } = context
+  await lifecycleFor(spec).assertEnoughStay?.(context)
+  assertRoomForPods(context, nodes)
+  // No agent has joined yet, and none can without its group.
+  if (changes?.progress === 'new' && !copy) assertGroupsDefined(spec, nodes.agents)
+}
+
+/** Without the input, `teardown` in config deletes nothing: the next phases may run in other jobs. */
+export type ProvisionInputs = Parsed<{ readonly teardown?: string | undefined }>
+
+function withoutTeardown(context: Context): Context {
+  const { log, spec } = context
+  if (spec.teardown !== 'never' && !currentCloud().endsWithJob)
+    log.warning(
+      `teardown: ${spec.teardown} in config does not apply to this step. To apply it, set the step’s input teardown to config`,
+    )
+  return { ...context, spec: { ...spec, teardown: 'never' } }
+}
+
+/** It has the plan of `up`, so provision-nodes refuses the same runs before anything is created. */
+export const provisionPlanner: Planner<ProvisionInputs, UpPlan> = {
+  ...upPlanner,
+  name: 'provision-nodes',
+  finishes: ['save', 'copy', 'creation', 'drill'],
+  tolerates: ['removal', 'settings'],
+  async plan(given, inputs, requested) {
+    const context = await withBuiltImages(given, (fault) =>
+      given.log.info(`${fault}. Build it before ${step('install-cilium')}`),
+    )
+    return upPlanner.plan(inputs.teardown ? context : withoutTeardown(context), inputs, requested)
+  },
+}
+
+export interface PhasePlan extends Plan {
+  readonly unused: readonly string[]
+  /** Set from this job's provision-nodes to its install-cilium. */
+  readonly start: Chain | undefined
+  /** Only install-cilium loads images. */
+  readonly images?: ImagePhases
+}
+
+/** The planner of the four actions between provision-nodes and verify-ha. */
+export const phasePlanner = (name: PhaseName, given: Given, env: Env): Planner<Parsed, PhasePlan> => ({
+  name,
+  mayBeMissing: true,
+  finishes: name === 'join-servers' ? ['creation', 'removal'] : ['creation'],
+  tolerates: ['removal', 'drill', 'settings'],
+  async prepare(context, ofStep) {
+    const { timely, ...requested } = await settingsOfStep(context, ofStep, { step: name, env, given })
+    const replaceable = await keepReplaceable(context, timely, { given, chosen: requested.chosen })
+    return inheritBackupKeep(context, { ...requested, unused: await findUnused(context, replaceable) })
+  },
+  async plan(context, _, { unused = [] }) {
+    const { chain } = findJobCluster(context, env)
+    const isStart = chain?.stage === 'provisioned' && !chain.isContinued
+    const images = name === 'install-cilium' && { images: await planImages(context) }
+    return { steps: [], unused, start: isStart ? chain : undefined, ...images }
+  },
+})
