@@ -22,6 +22,10 @@ updates:
       packages:
         patterns: ['*']
         exclude-patterns: ['@aws-sdk/*', '@smithy/*']
+    ignore:
+      # The types are those of the Node.js that runs actions.
+      - dependency-name: '@types/node'
+        update-types: ['version-update:semver-major']
   - package-ecosystem: docker
     directory: /
     schedule:

@@ -1,6 +1,7 @@
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { build } from 'esbuild'
+import { textLoaders } from './build/esbuild-options.ts'
 import { root } from './set-up.mjs'
 
 /** Imports a TypeScript file of this repository with all that it imports. */
@@ -17,7 +18,7 @@ export async function loadTypeScript(entry) {
       platform: 'node',
       format: 'esm',
       packages: 'external',
-      loader: { '.sh': 'text', '.py': 'text', '.yml': 'text' },
+      loader: textLoaders,
     })
     return await import(file)
   } finally {

@@ -34,10 +34,10 @@ export function has(command) {
 export const run = (command, args, options = {}) =>
   execFileSync(command, args, { cwd: root, stdio: ['ignore', 'inherit', 'inherit'], ...options })
 
-/** Node older than 20 would fail later with a message that helps nobody. */
+/** Node older than 26 would fail later with a message that helps nobody. */
 export function requireNode() {
-  if (Number(process.versions.node.split('.')[0]) >= 20) return
-  console.error(`rke2-action needs Node 20 or newer; this is ${process.version}. See https://nodejs.org`)
+  if (Number(process.versions.node.split('.')[0]) >= 26) return
+  console.error(`rke2-action needs Node.js 26 or newer; this is ${process.version}. See https://nodejs.org`)
   process.exit(1)
 }
 

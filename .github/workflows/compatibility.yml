@@ -14,7 +14,7 @@ concurrency:
   cancel-in-progress: true
 
 jobs:
-  # `npm test` needs only Node, so it must pass without Linux too. ci has Node 24, so this has the oldest one.
+  # `npm test` needs only Node, so it must pass without Linux too.
   macos:
     runs-on: macos-15
     continue-on-error: true # not promised yet
@@ -27,7 +27,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
         with:
-          node-version: 20
+          node-version: 26
           package-manager-cache: false
       - run: |
           unset "${!GITHUB_@}" "${!RUNNER_@}"
@@ -45,11 +45,11 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
         with:
-          node-version: 24
+          node-version: 26
           package-manager-cache: false
       - uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e # v7.0.0
         with:
-          go-version: '1.26'
+          go-version: '1.27'
           cache: false
       - run: |
           unset "${!GITHUB_@}" "${!RUNNER_@}"

@@ -252,6 +252,10 @@ jobs:
         run: test/real-cluster/resolve-releases.sh "$RKE2" >>"$GITHUB_OUTPUT"
         env:
           RKE2: ${{ inputs.rke2 || 'stable' }}
+      - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
+        with:
+          node-version: 26
+          package-manager-cache: false
       - run: npm ci
       - run: npm run bench -- life --rke2 "$TO" --upgrade-from "$FROM"
         env:

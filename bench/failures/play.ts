@@ -3,6 +3,7 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { build } from 'esbuild'
 import { parse } from 'yaml'
+import { textLoaders } from '../../bin/build/esbuild-options.ts'
 import { reportWorkloads } from '../../src/features/diagnosis/workload-report.ts'
 import { useLocalAdvice } from '../../src/runtime/advice.ts'
 import { type Job, startJob } from '../../test/e2e/job.ts'
@@ -87,7 +88,7 @@ export async function playAll(job: Shell, cases: [string, Case][], options: Opti
     banner: {
       js: "import { createRequire as load } from 'node:module'; const require = load(import.meta.url);",
     },
-    loader: { '.sh': 'text', '.py': 'text', '.yml': 'text' },
+    loader: textLoaders,
   })
   await job.run('bash', '-c', 'kubectl apply -n kube-public -f - <<<"$0"', toYaml(SUPPORT))
   useLocalAdvice(true)

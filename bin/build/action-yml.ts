@@ -3,6 +3,7 @@ import * as z from 'zod'
 import { keptNames } from '../../src/decisions/settings/kept-settings.ts'
 import { settings } from '../../src/decisions/settings/settings.ts'
 import type { ActionDefinition } from '../../src/runtime/define-action.ts'
+import { target } from './esbuild-options.ts'
 
 export interface InputRow {
   name: string
@@ -67,7 +68,7 @@ export function actionYml(action: ActionDefinition, entry: string): string {
         inputs,
         outputs,
         runs: {
-          using: 'node24',
+          using: target,
           main: `${entry}/index.js`,
           ...(action.post ? { post: `${entry}/post.js`, 'post-if': 'always()' } : {}),
         },

@@ -3,19 +3,19 @@ import { cpSync, rmSync, writeFileSync } from 'node:fs'
 import { build } from 'esbuild'
 import { root } from '../set-up.mjs'
 import { bundle, packForRunner } from './bundle.mjs'
+import { target, textLoaders } from './esbuild-options.ts'
 import { programLeftOut, withoutUndici } from './left-out.mjs'
 import { licenseNotices } from './license-notices.mjs'
 
 process.chdir(root)
 rmSync('build', { recursive: true, force: true })
 
-const scripts = { '.sh': 'text', '.py': 'text', '.yml': 'text' }
 const program = {
   bundle: true,
   platform: 'node',
   format: 'esm',
-  target: 'node20.10',
-  loader: scripts,
+  target,
+  loader: textLoaders,
   logLevel: 'warning',
   // They are in licenses.txt.
   legalComments: 'none',

@@ -8,6 +8,7 @@ import resolve from '@rollup/plugin-node-resolve'
 import { transform } from 'esbuild'
 import { rollup } from 'rollup'
 import { loadTypeScript } from '../load-typescript.mjs'
+import { target } from './esbuild-options.ts'
 import { leftOut } from './left-out.mjs'
 
 const ncc = createRequire(import.meta.url).resolve('@vercel/ncc/dist/ncc/cli.js')
@@ -23,7 +24,7 @@ const ourSources = {
     // Nodes never get the prose, but every job would download it.
     if (id.endsWith('.py')) return asText(withoutProse(code))
     if (!id.endsWith('.ts')) return null
-    const stripped = await transform(code, { loader: 'ts', format: 'esm', target: 'node20.10' })
+    const stripped = await transform(code, { loader: 'ts', format: 'esm', target })
     return { code: stripped.code, map: null }
   },
 }
@@ -48,7 +49,7 @@ const shrink = {
   async renderChunk(code) {
     const small = await transform(code, {
       format: 'esm',
-      target: 'node20.10',
+      target,
       minifyWhitespace: true,
       minifySyntax: true,
       legalComments: 'none',

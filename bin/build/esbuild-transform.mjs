@@ -1,10 +1,11 @@
 import { transform, transformSync } from 'esbuild'
+import { target } from './esbuild-options.ts'
 
 // Removes types as the bundle does, so that stack traces have the line numbers of the TypeScript file.
 const OPTIONS = {
   loader: 'ts',
   format: 'esm',
-  target: 'node20.10',
+  target,
   sourcemap: 'inline',
   sourcesContent: false,
 }

@@ -2,6 +2,7 @@ import { chmodSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileS
 import { dirname, join } from 'node:path'
 import { parse } from 'yaml'
 import * as z from 'zod'
+import metadata from '../../package.json' with { type: 'json' }
 import { cluster } from '../../src/actions/cluster/definition.ts'
 import { reportSchema } from '../../src/actions/verify-ha/report/report.ts'
 import { clusterConfig } from '../../src/decisions/settings/spec.ts'
@@ -12,6 +13,7 @@ import { getOctokit } from '../../src/features/report-status/octokit.ts'
 import type { ActionDefinition } from '../../src/runtime/define-action.ts'
 import { actionIndex } from './action-index.ts'
 import { actionYml } from './action-yml.ts'
+import { ACTIONS_NODE } from './esbuild-options.ts'
 import { iamPolicies, permissionTables } from './iam-policies.ts'
 import { awsRefusals, nodeMessages } from './known-messages.ts'
 import { checkTable, commandTable, exitCodeTable, groupedInputs } from './program-tables.ts'
@@ -76,13 +78,18 @@ const descriptions = readdirSync('actions', { withFileTypes: true })
   .filter((entry) => entry.isDirectory())
   .map(({ name }) => [name, parse(readFileSync(join('actions', name, 'action.yml'), 'utf8')).description])
 writePart('actions/README.md', 'actions', actionIndex(Object.fromEntries(descriptions)))
+// In a job, the command runs on the actions' Node.js, so only one that is older than that is refused.
 // Package managers start this file through a link, but the actions look for other programs next to the real path.
 function writeCliEntry(file: string, args = ''): void {
   write(
     file,
     `#!/usr/bin/env node
 import { fileURLToPath } from 'node:url'
-import { cli } from '../index.js'
+if (Number.parseInt(process.versions.node) < ${ACTIONS_NODE}) {
+  console.error('rke2-action needs Node.js ${metadata.engines.node.replace('>=', '')} or newer; this is ' + process.version + '. See https://nodejs.org')
+  process.exit(1)
+}
+const { cli } = await import('../index.js')
 process.argv[1] = fileURLToPath(import.meta.url)
 await cli(${args})
 `,

@@ -4,18 +4,26 @@ import { readFile } from 'node:fs/promises'
 const WRITERS = /\/zod\/v4\/core\/(?:to-json-schema|json-schema-processors)\.js$/
 // The proxy agent uses it for its DEBUG log.
 const DEBUG = /\/debug\/src\/index\.js$/
+// The proxy agent loads Kerberos with it, for an option that we don't set.
+const NEGOTIATE = /\/proxy-agent-negotiate\/dist\/index\.js$/
 
-/** @param {string} code a module of zod @returns the same exports, without their code */
+/** @param {string} code a module @returns the same exports, without their code */
 function emptied(code) {
   const names = [...code.matchAll(/^export (?:const|function) (\w+)/gm)].map(([, name]) => name)
   return [
-    "const refuse = () => { throw new Error('zod’s toJSONSchema is left out of this bundle') }",
+    "const refuse = () => { throw new Error('this function is left out of this bundle') }",
     ...names.map((name) => `export const ${name} = () => refuse`),
   ].join('\n')
 }
 
-const replaced = (path, code) =>
-  WRITERS.test(path) ? emptied(code) : DEBUG.test(path) ? 'module.exports = () => () => {}' : undefined
+const REPLACEMENTS = [
+  [WRITERS, emptied],
+  [DEBUG, () => 'module.exports = () => () => {}'],
+  [NEGOTIATE, emptied],
+]
+const REPLACED = new RegExp(REPLACEMENTS.map(([pattern]) => pattern.source).join('|'))
+
+const replaced = (path, code) => REPLACEMENTS.find(([pattern]) => pattern.test(path))?.[1](code)
 
 /** A Rollup plugin that removes code which no action uses. */
 export const leftOut = {
@@ -40,7 +48,7 @@ export const withoutUndici = {
 export const programLeftOut = {
   name: 'left-out',
   setup: (build) =>
-    build.onLoad({ filter: new RegExp(`${WRITERS.source}|${DEBUG.source}`) }, async ({ path }) => ({
+    build.onLoad({ filter: REPLACED }, async ({ path }) => ({
       contents: replaced(path, await readFile(path, 'utf8')),
     })),
 }

@@ -1,15 +1,8 @@
-export interface Deferred<T> {
-  readonly promise: Promise<T>
-  resolve(value: T): void
-  reject(error: unknown): void
-}
+export type Deferred<T> = PromiseWithResolvers<T>
 
-/** A promise with its resolve and reject functions (`Promise.withResolvers` needs Node 22). An unhandled rejection is ignored. */
+/** `Promise.withResolvers`, for a promise whose rejection may go unhandled. */
 export function deferred<T>(): Deferred<T> {
-  let functions: Omit<Deferred<T>, 'promise'> | undefined
-  const promise = new Promise<T>((resolve, reject) => {
-    functions = { resolve, reject }
-  })
-  promise.catch(() => undefined)
-  return { promise, ...(functions as Omit<Deferred<T>, 'promise'>) }
+  const resolvers = Promise.withResolvers<T>()
+  resolvers.promise.catch(() => undefined)
+  return resolvers
 }

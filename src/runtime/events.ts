@@ -3,14 +3,7 @@ import { formatNames } from './name-ranges.ts'
 
 /** The states of a node during a run, in their order. */
 export type NodeState =
-  | 'requested'
-  | 'launched'
-  | 'online'
-  | 'joining'
-  | 'joined'
-  | 'powered-off'
-  | 'deleting'
-  | 'deleted'
+  'requested' | 'launched' | 'online' | 'joining' | 'joined' | 'powered-off' | 'deleting' | 'deleted'
 
 /**
  * What a run reports, as data for screens and programs; the message of the log line says the same to people.

@@ -1,14 +1,3 @@
-/** Like `Map.groupBy`, which Node.js 20 lacks. */
-export function groupBy<Item, Key>(
-  items: readonly Item[],
-  keyOf: (item: Item) => Key,
-): Map<Key, [Item, ...Item[]]> {
-  const groups = new Map<Key, [Item, ...Item[]]>()
-  for (const item of items) {
-    const key = keyOf(item)
-    const group = groups.get(key)
-    if (group) group.push(item)
-    else groups.set(key, [item])
-  }
-  return groups
-}
+/** `Map.groupBy`, with a type which says that no group is empty. */
+export const groupBy = <Item, Key>(items: readonly Item[], keyOf: (item: Item) => Key) =>
+  Map.groupBy(items, (item) => keyOf(item)) as Map<Key, [Item, ...Item[]]>

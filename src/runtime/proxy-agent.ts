@@ -4,7 +4,6 @@ import { Agent as HttpsAgent } from 'node:https'
 import * as tls from 'node:tls'
 import { getProxyUrl } from '@actions/http-client/lib/proxy'
 import { HttpsProxyAgent } from 'https-proxy-agent'
-import { attempt } from './attempt.ts'
 import { messageOf, UserError } from './errors.ts'
 
 // Keep connections open: waits poll every few seconds.
@@ -59,7 +58,8 @@ function createContext(file: string): tls.SecureContext {
     // OpenSSL gets the bytes as they are, and skips a byte-order mark and comments in any encoding.
     const own = readFileSync(file)
     if (!own.includes('CERTIFICATE-----')) throw new Error('it contains no certificate in PEM format')
-    return tls.createSecureContext({ ca: [...defaultAuthorities(), own] })
+    // The option `ca` replaces all that Node.js trusts by itself.
+    return tls.createSecureContext({ ca: [...tls.getCACertificates(), own] })
   } catch (cause) {
     throw new UserError(`AWS_CA_BUNDLE: can’t use ${file}: ${messageOf(cause)}`, {
       code: 'ca-bundle-invalid',
@@ -67,17 +67,4 @@ function createContext(file: string): tls.SecureContext {
       cause,
     })
   }
-}
-
-/** What Node.js trusts by itself: the option `ca` replaces all of it. */
-function defaultAuthorities(): readonly (string | Buffer)[] {
-  // Node.js can list them since 22.15.
-  const { getCACertificates } = tls as { getCACertificates?: () => string[] }
-  return getCACertificates?.() ?? [...tls.rootCertificates, ...extraAuthorities()]
-}
-
-/** Node.js ignores a file that it can't read. */
-function extraAuthorities(): Buffer[] {
-  const file = process.env['NODE_EXTRA_CA_CERTS']
-  return attempt(() => (file ? [readFileSync(file)] : [])) ?? []
 }

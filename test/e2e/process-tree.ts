@@ -23,7 +23,7 @@ export function treeOf(root: number): string[] {
   const lives = new Map(pids().flatMap((pid) => [[pid, lifeOf(pid)] as const]))
   const tree = new Set([String(root)])
   // A child may have a smaller pid than its parent, so look again until nothing is new.
-  for (let size = 0; size !== tree.size; ) {
+  for (let size = 0; size !== tree.size;) {
     size = tree.size
     for (const [pid, life] of lives) if (life && tree.has(life.parent)) tree.add(pid)
   }

@@ -59,7 +59,7 @@ const nodeRuntime = (testPath) => ({
 /** @returns a function that undoes what a test file did to the process, for the next file */
 function saveProcessState() {
   const restoreEnv = saveEnv()
-  // Node 24 gives child processes the real variables even if process.env was replaced, and Node 20 the replacement.
+  // Child processes get the real variables even if process.env was replaced.
   Object.defineProperty(process, 'env', { writable: false })
   return () => {
     Object.defineProperty(process, 'env', { writable: true })

@@ -21,12 +21,7 @@ export interface ReportPaths extends ViewPaths {
 }
 
 export type ReportOutput =
-  | 'verdict'
-  | 'skipped-gates'
-  | 'caveats'
-  | 'report-path'
-  | 'html-path'
-  | 'requests-path'
+  'verdict' | 'skipped-gates' | 'caveats' | 'report-path' | 'html-path' | 'requests-path'
 
 const FREE_TEXT = ['detail', 'summary', 'facts', 'remedy', 'evidence', 'untested', 'why', 'what']
 

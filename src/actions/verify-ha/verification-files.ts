@@ -61,8 +61,7 @@ export async function writeOutcome(
 
 /** How a verification ended, or what it is doing. */
 export type VerificationProgress =
-  | { readonly ended: VerificationOutcome | undefined }
-  | { readonly now: string }
+  { readonly ended: VerificationOutcome | undefined } | { readonly now: string }
 
 /** `ended` is undefined when its process was killed, or has crashed. */
 export function progressOf(directory: string): VerificationProgress {

@@ -11,8 +11,7 @@ import { createIo, type Ending } from './run-action.ts'
 
 /** What the post step did to the cluster. `none` if it had nothing to report. */
 type Cleanup =
-  | { readonly result: 'kept'; readonly cluster: Stays }
-  | { readonly result: 'deleted' | 'failed' | 'none' }
+  { readonly result: 'kept'; readonly cluster: Stays } | { readonly result: 'deleted' | 'failed' | 'none' }
 
 interface RunResult {
   readonly exitCode: number

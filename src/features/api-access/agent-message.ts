@@ -1,4 +1,4 @@
-import crypto, { createHash, randomUUID } from 'node:crypto'
+import { hash, randomUUID } from 'node:crypto'
 import { systemClock } from '../../runtime/clock.ts'
 
 /**
@@ -48,9 +48,8 @@ const at = {
 // Messages from the service itself have no digest.
 const WITHOUT_DIGEST = new Set(['start_publication', 'pause_publication'])
 
-// Each message is hashed twice. crypto.hash, which exists since Node 20.12, takes half the time of createHash.
-const digestOf = (payload: Buffer): Buffer =>
-  crypto.hash ? crypto.hash('sha256', payload, 'buffer') : createHash('sha256').update(payload).digest()
+// Each message is hashed twice, and `hash` takes half the time of `createHash`.
+const digestOf = (payload: Buffer): Buffer => hash('sha256', payload, 'buffer')
 
 export function encodeMessage({
   type,

@@ -133,7 +133,7 @@ export function createStreams(to: {
       socket.resume()
     },
     receive(bytes) {
-      for (let rest = bytes; rest.length; ) {
+      for (let rest = bytes; rest.length;) {
         rest = rest.subarray(headerBytes < HEADER ? readHeader(rest) : readData(rest))
         if (headerBytes === HEADER && dataLeft === 0) headerBytes = 0
       }

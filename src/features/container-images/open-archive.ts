@@ -114,7 +114,7 @@ async function copyStream(path: string, stream: Readable, signal: AbortSignal): 
 
 /** Leaves the file's position at 0, where a program that gets the file begins to read. */
 function writeAt(file: number, bytes: Buffer, position: number): void {
-  for (let at = 0; at < bytes.length; ) at += writeSync(file, bytes, at, bytes.length - at, position + at)
+  for (let at = 0; at < bytes.length;) at += writeSync(file, bytes, at, bytes.length - at, position + at)
 }
 
 const decompress = (path: string, program: string, input: number, signal: AbortSignal) =>
@@ -142,7 +142,7 @@ async function gunzip(input: number, output: number, signal: AbortSignal): Promi
 
 /** Reads a file in chunks. A ReadStream would close the file after a failure. */
 function* chunksOf(file: number) {
-  for (let at = 0; ; ) {
+  for (let at = 0; ;) {
     const chunk = Buffer.allocUnsafe(2 ** 16)
     const length = readSync(file, chunk, 0, chunk.length, at)
     if (!length) return

@@ -64,7 +64,7 @@ type Extended = Readonly<Record<string, string | undefined>>
 function* readEntries(file: number) {
   const length = fstatSync(file).size
   let extended: Extended = {}
-  for (let at = 0; at < length; ) {
+  for (let at = 0; at < length;) {
     const header = readMember(file, { start: at, size: Math.min(BLOCK, length - at) })
     if (header.every((byte) => byte === 0)) return
     const entry = parseHeader(header, at, extended)

@@ -45,7 +45,7 @@ export async function renewRecorders(
 export async function keepRecording(context: HeartbeatContext, recording: Recording, isAlive = () => true) {
   const { clock, signal } = context
   const until = steadyNow(clock) + MAX_SECONDS * 1000
-  for (let failures = 0; failures < MAX_FAILURES && steadyNow(clock) < until; ) {
+  for (let failures = 0; failures < MAX_FAILURES && steadyNow(clock) < until;) {
     await clock.sleep(BEAT_SECONDS * 1000, signal)
     if (!isAlive()) return
     const starts = await renewRecorders(context, recording, { waitMs: 60_000 }).catch(() => [])

@@ -17,8 +17,7 @@ import { simulatedRequests, unboundedRoleRequest } from './needed-requests.ts'
  * simulator could not be used.
  */
 export type SimulatedRights =
-  | ({ readonly policies: readonly PolicyRole[] } & PolicyDecision)
-  | { readonly unknown: string }
+  ({ readonly policies: readonly PolicyRole[] } & PolicyDecision) | { readonly unknown: string }
 
 // IAM throttles its simulator at a low rate.
 const CONCURRENCY = 4

@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import { serialize } from 'node:v8'
 import { runInThisContext } from 'node:vm'
 import { build, type Plugin } from 'esbuild'
+import { textLoaders } from '../../../bin/build/esbuild-options.ts'
 import { globals } from './globals.ts'
 import { requireBuiltIn } from './modules.ts'
 import { addShortCut, SDK_CLIENT } from './short-cut.ts'
@@ -32,7 +33,7 @@ async function compile(contents: string, root: string, plugins: Plugin[] = []) {
     format: 'cjs',
     conditions: ['import', 'module'],
     mainFields: ['module', 'main'],
-    loader: { '.sh': 'text', '.py': 'text', '.yml': 'text' },
+    loader: textLoaders,
     supported: { 'dynamic-import': false },
     define: { 'import.meta.url': '"file:///node_modules/rke2-action/dist/index.js"' },
     nodePaths: [join(process.cwd(), 'node_modules')],

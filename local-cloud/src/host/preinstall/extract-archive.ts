@@ -39,7 +39,7 @@ async function follow(file: FileHandle, written: Promise<unknown>, output: Writa
   // `write` reports it too.
   output.on('error', () => undefined)
   try {
-    for (let position = 0; ; ) {
+    for (let position = 0; ;) {
       const wasComplete = isComplete
       const { bytesRead } = await file.read(buffer, 0, PIECE_BYTES, position)
       position += bytesRead

@@ -1,13 +1,7 @@
 import { combineOutput, truncateStream } from './truncate.ts'
 
 export type StepStatus =
-  | 'Success'
-  | 'Failed'
-  | 'TimedOut'
-  | 'Cancelled'
-  | 'SuccessAndReboot'
-  | 'Skipped'
-  | 'InProgress'
+  'Success' | 'Failed' | 'TimedOut' | 'Cancelled' | 'SuccessAndReboot' | 'Skipped' | 'InProgress'
 
 /** How a script ended. */
 export type Ending = 'exited' | 'timed out' | 'cancelled'

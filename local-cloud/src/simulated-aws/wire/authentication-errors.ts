@@ -3,12 +3,7 @@ import type { ServiceModel } from './shapes.ts'
 
 /** Why authentication failed. `skewed`: the clocks differ too much, or a presigned request has expired. */
 type CallerFaultKind =
-  | 'unsigned'
-  | 'incomplete'
-  | 'unknown-key'
-  | 'expired-token'
-  | 'wrong-signature'
-  | 'skewed'
+  'unsigned' | 'incomplete' | 'unknown-key' | 'expired-token' | 'wrong-signature' | 'skewed'
 
 export interface CallerFault {
   kind: CallerFaultKind

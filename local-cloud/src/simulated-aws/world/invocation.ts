@@ -1,11 +1,5 @@
 export type InvocationStatus =
-  | 'Pending'
-  | 'InProgress'
-  | 'Cancelling'
-  | 'Success'
-  | 'Cancelled'
-  | 'TimedOut'
-  | 'Failed'
+  'Pending' | 'InProgress' | 'Cancelling' | 'Success' | 'Cancelled' | 'TimedOut' | 'Failed'
 
 /** One plugin of the document on one node. */
 export interface Step {

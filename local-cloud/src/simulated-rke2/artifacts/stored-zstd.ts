@@ -26,7 +26,7 @@ export function readStored(bytes: Buffer): Buffer {
   if (bytes.length < 12 || bytes.readUInt32LE(0) !== MAGIC || bytes.readUInt8(4) !== DESCRIPTOR)
     throw new Error('not an image archive of the local cloud')
   const blocks: Buffer[] = []
-  for (let at = 9; ; ) {
+  for (let at = 9; ;) {
     const header = bytes.readUIntLE(at, 3)
     const size = header >> 3
     if (((header >> 1) & 3) !== RAW_BLOCK || at + 3 + size > bytes.length)

@@ -20,7 +20,7 @@ export function writeTar(name: string, content: Buffer): Buffer {
 
 /** Reads one file of a tar archive. @throws Error when it is missing */
 export function readTarMember(tar: Buffer, name: string): Buffer {
-  for (let at = 0; at + BLOCK <= tar.length && tar[at] !== 0; ) {
+  for (let at = 0; at + BLOCK <= tar.length && tar[at] !== 0;) {
     const member = tar.toString('latin1', at, at + 100).replace(/\0.*$/s, '')
     const size = Number.parseInt(tar.toString('latin1', at + 124, at + 135), 8)
     if (member === name) return tar.subarray(at + BLOCK, at + BLOCK + size)

@@ -9,11 +9,7 @@ import { paths } from '../paths.ts'
 import { sleep } from '../timing.ts'
 
 export type Component =
-  | 'etcd'
-  | 'kube-apiserver'
-  | 'kube-controller-manager'
-  | 'kube-scheduler'
-  | 'cloud-controller-manager'
+  'etcd' | 'kube-apiserver' | 'kube-controller-manager' | 'kube-scheduler' | 'cloud-controller-manager'
 
 /** RKE2's default resource requests (rancher/rke2 and its documentation). */
 const requests: Readonly<Record<Component, { cpu: string; memory: string }>> = {

@@ -5,6 +5,7 @@ import { createServer, type RequestListener, request } from 'node:http'
 import { join } from 'node:path'
 import { json } from 'node:stream/consumers'
 import { build } from 'esbuild'
+import { target, textLoaders } from '../../../../bin/build/esbuild-options.ts'
 import { startTimeOf } from '../../../../src/runtime/start-time.ts'
 import { hostResourcesCommand, planHostResources } from '../../../src/host/launcher/host-resources.ts'
 import { childOf } from '../../../src/machines/processes.ts'
@@ -41,9 +42,9 @@ export async function bundlePrograms(directory: string, entryPoints: Record<stri
     bundle: true,
     platform: 'node',
     format: 'esm',
-    target: 'node20',
+    target,
     outdir: directory,
-    loader: { '.sh': 'text', '.py': 'text' },
+    loader: textLoaders,
     logLevel: 'error',
     mainFields: ['module', 'main'],
   })

@@ -3,6 +3,7 @@ import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } 
 import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
 import { build } from 'esbuild'
+import { target, textLoaders } from '../../../../bin/build/esbuild-options.ts'
 import { ensureEtcd } from '../../../src/host/tools/etcd.ts'
 import { type KubernetesBinaries, minorOf } from '../../../src/host/tools/kubernetes/binaries.ts'
 import { ensureKubernetesClients } from '../../../src/host/tools/kubernetes-clients.ts'
@@ -39,9 +40,9 @@ export async function createSandbox(kubernetes?: KubernetesBinaries, speed = 20)
     bundle: true,
     platform: 'node',
     format: 'esm',
-    target: 'node20',
+    target,
     outfile: program,
-    loader: { '.sh': 'text', '.py': 'text' },
+    loader: textLoaders,
     banner: {
       js: "import { createRequire } from 'node:module'; const require = createRequire(import.meta.url);",
     },

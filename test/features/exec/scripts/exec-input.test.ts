@@ -37,7 +37,7 @@ function commandOf(script: string, machine = createMachine()) {
   }
   const result = () => {
     const parts: Buffer[] = []
-    for (let count = 1; parts.length < count; ) {
+    for (let count = 1; parts.length < count;) {
       const { answer } = machine.run(execCommand(request, parts.length))
       if (!answer.parts) continue
       count = answer.parts

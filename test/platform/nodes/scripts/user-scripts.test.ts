@@ -20,7 +20,7 @@ const shell = (script: string, more = {}) => requestOf(['bash', '-c', script], m
 
 function exec(machine: Machine, request: ReturnType<typeof requestOf>) {
   const parts: Buffer[] = []
-  for (let count = 1; parts.length < count; ) {
+  for (let count = 1; parts.length < count;) {
     const { code, answer, stdout } = machine.run(execCommand(request, parts.length))
     expect(code === 0 ? 0 : stdout).toBe(0)
     count = answer.parts
