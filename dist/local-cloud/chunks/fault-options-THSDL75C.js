@@ -1,2 +1,0 @@
-import { createRequire as __createRequire } from 'node:module'; const require = __createRequire(import.meta.url);
-import{la as a,ma as b,na as c}from"./chunk-ELVPQFNM.js";import"./chunk-C366XMO4.js";import"./chunk-UGQMJP7T.js";import"./chunk-QUHNVFB3.js";import"./chunk-3RJSZXF4.js";import"./chunk-QBENJRGB.js";import"./chunk-4GJEGBFL.js";import"./chunk-52CECNIN.js";import"./chunk-XY7QUVLB.js";export{a as faultSchema,b as faultSettings,c as readFaultFlags};

@@ -1,2 +1,0 @@
-import { createRequire as __createRequire } from 'node:module'; const require = __createRequire(import.meta.url);
-import{f as a,g as b}from"./chunk-ZL5HCNUF.js";import"./chunk-HVDW6N7X.js";import"./chunk-7AOSFKWS.js";import"./chunk-JPZC5YMG.js";import"./chunk-3RJSZXF4.js";import"./chunk-4GJEGBFL.js";import"./chunk-XY7QUVLB.js";export{b as answer,a as runContainerd};
