@@ -31,14 +31,16 @@ afterAll(async () => {
 
 /** Runs a program of the nodes with the files of this test in place of a server's. */
 const START = `import os, pathlib, runpy, sys
-from lib import kube, node
+from lib import kube, node, web
 node.OWN_DATA, node.ANSWER_DESCRIPTOR = pathlib.Path(os.environ['HOME']), 1
 kube.KUBECONFIG = str(node.OWN_DATA / 'kubeconfig')
+web.API = '127.0.0.1', int(os.environ['PORT']), web.Identity(str(node.OWN_DATA / 'ca.crt'), str(node.OWN_DATA / 'admin'))
 runpy.run_path(sys.argv.pop(1))`
 
 async function runProgram(name: string, settings: object, ...words: string[]): Promise<string> {
   const PATH = `${dirname(ensureKubernetesClients(() => {}).kubectl)}:${process.env['PATH']}`
-  const env = { ...settings, PATH, HOME: cluster.directory, PYTHONPATH: 'src/platform/nodes' }
+  const PORT = String(cluster.port())
+  const env = { ...settings, PATH, PORT, HOME: cluster.directory, PYTHONPATH: 'src/platform/nodes' }
   const program = `src/features/drain/scripts/${name}.py`
   return (await promisify(execFile)('python3', ['-B', '-c', START, program, ...words], { env })).stdout
 }

@@ -106,7 +106,8 @@ export function failureRows(cluster: Cluster): void {
     test('an agent with an unreachable server retries', async () => {
       await until(() => journal('unreachable agent').split('Failed to validate').length > 2, 'two tries')
       expect(journal('unreachable agent')).not.toContain('level=fatal')
-      expect(findCause(journal('unreachable agent'))?.cause).toMatch(/port 9345/)
+      // This line has several causes, so the node is asked instead.
+      expect(findCause(journal('unreachable agent'))).toBeUndefined()
     })
 
     test('a forbidden label: no Node, and the reason is only in the kubelet’s log', async () => {
