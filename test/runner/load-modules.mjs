@@ -3,6 +3,7 @@ import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from '
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { version } from 'esbuild'
+import { target } from '../../bin/build/esbuild-options.ts'
 import transformTypeScript from '../../bin/build/esbuild-transform.mjs'
 import transformText from '../../bin/build/text-transform.mjs'
 
@@ -19,14 +20,14 @@ const SHARED = /\/test\/simulator\/((process|nodes|account)\/|virtual-time|direc
 /** Helpers of tests are loaded again for each file, because they register hooks such as `afterEach` when they load. */
 const isPerFile = (url) => TESTS.some((folder) => url.startsWith(folder)) && !SHARED.test(url)
 
-export async function resolve(specifier, context, next) {
+export function resolve(specifier, context, next) {
   const [, testFile] = context.parentURL?.split('?for=') ?? []
   if (testFile && specifier === '@jest/globals')
     return { url: `${JEST_GLOBALS}//${testFile}`, shortCircuit: true }
   // Our own imports name their files in full, so the disk need not be searched.
   const resolved = /^\..*\.ts$/.test(specifier)
     ? { url: new URL(specifier, context.parentURL).href, shortCircuit: true }
-    : await next(specifier, context)
+    : next(specifier, context)
   // Some packages are written for bundlers, which need no import attribute.
   if (resolved.url.endsWith('.json')) return { ...resolved, importAttributes: { type: 'json' } }
   return testFile && isPerFile(resolved.url)
@@ -34,23 +35,23 @@ export async function resolve(specifier, context, next) {
     : resolved
 }
 
-export async function load(url, context, next) {
+export function load(url, context, next) {
   const [, extension] = /^file:[^?]*\.(ts|sh|py|yml)(\?|$)/.exec(url) ?? []
   if (!extension) return next(url, context)
   const path = fileURLToPath(url)
   const text = readFileSync(path, 'utf8')
-  const source = extension === 'ts' ? await compile(text, path) : transformText.process(text).code
+  const source = extension === 'ts' ? compile(text, path) : transformText.process(text).code
   return { format: 'module', source, shortCircuit: true }
 }
 
 const CACHE = fileURLToPath(inRepository('node_modules/.cache/rke2-action-tests'))
-const COMPILER = `${version} ${readFileSync(inRepository('bin/build/esbuild-transform.mjs'))}`
+const COMPILER = `${version} ${target} ${readFileSync(inRepository('bin/build/esbuild-transform.mjs'))}`
 mkdirSync(CACHE, { recursive: true })
 
-async function compile(text, path) {
+function compile(text, path) {
   const file = join(CACHE, createHash('sha256').update(`${COMPILER} ${path} ${text}`).digest('hex'))
   if (existsSync(file)) return readFileSync(file, 'utf8')
-  const { code } = await transformTypeScript.processAsync(text, path)
+  const { code } = transformTypeScript.process(text, path)
   // Another worker must not read half of it.
   writeFileSync(`${file}.${process.pid}`, code)
   renameSync(`${file}.${process.pid}`, file)

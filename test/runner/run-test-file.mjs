@@ -1,8 +1,9 @@
 import { AsyncLocalStorage } from 'node:async_hooks'
-import { createRequire, register } from 'node:module'
+import { createRequire, registerHooks } from 'node:module'
 import { pathToFileURL } from 'node:url'
 import { ModuleMocker } from 'jest-mock'
 import { saveEnv } from '../save-env.mjs'
+import { load, resolve } from './load-modules.mjs'
 
 // Jest gives each test file a sandbox with its own copy of every module, and loading the AWS SDK and `src` hundreds of
 // times takes longer than the tests: see bench/README.md. So a file runs in the worker itself, where they stay loaded.
@@ -10,7 +11,7 @@ import { saveEnv } from '../save-env.mjs'
 const require = createRequire(import.meta.url)
 const runWithCircus = require('jest-circus/runner').default
 
-register('./load-modules.mjs', import.meta.url)
+registerHooks({ load, resolve })
 process.setSourceMapsEnabled(true)
 const { prepareStackTrace } = Error
 // Jest creates a storage for each file, which only concurrent tests need. Each storage in use slows down every promise of the process.

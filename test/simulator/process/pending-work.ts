@@ -1,5 +1,7 @@
 import { subscribe } from 'node:diagnostics_channel'
+import fs from 'node:fs/promises'
 import { Agent, type ClientRequest } from 'node:http'
+import { syncBuiltinESMExports } from 'node:module'
 import type { Socket } from 'node:net'
 import { setImmediate } from 'node:timers'
 import zlib from 'node:zlib'
@@ -29,6 +31,18 @@ compressor._transform = function countChunk(chunk, encoding, done) {
 }
 /** A stream that nobody reads has stopped working. */
 const isCompressing = (stream: zlib.Gzip) => !stream.destroyed && !stream.readableLength
+
+// Nor does it list reading or writing a whole file.
+const fileJobs = new Set<Promise<unknown>>()
+for (const name of ['readFile', 'writeFile', 'appendFile']) {
+  const work = fs[name]
+  fs[name] = (...args) => {
+    const job = work(...args).finally(() => fileJobs.delete(job))
+    fileJobs.add(job)
+    return job
+  }
+}
+syncBuiltinESMExports()
 
 const sockets = new Set<Socket>()
 for (const channel of ['net.client.socket', 'net.server.socket'])
@@ -71,11 +85,13 @@ export function forgetPendingWork(): void {
   requests.clear()
   sockets.clear()
   compressing.clear()
+  fileJobs.clear()
   answering = 0
 }
 
 export const hasPendingWork = (): boolean =>
   requests.size > answering ||
+  fileJobs.size > 0 ||
   hasTraffic() ||
   [...compressing].some(isCompressing) ||
   process.getActiveResourcesInfo().some((name) => BUSY.test(name))
