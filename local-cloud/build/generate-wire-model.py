@@ -7,7 +7,7 @@ its responses. `shapes.ts` describes the format. After a change to operations.js
 
     python3 local-cloud/build/generate-wire-model.py            # downloads the pinned wheel with pip
     python3 local-cloud/build/generate-wire-model.py --check    # exits 1 when the committed model is outdated
-    python3 local-cloud/build/generate-wire-model.py --wheel botocore-1.44.5-py3-none-any.whl
+    python3 local-cloud/build/generate-wire-model.py --wheel botocore-1.45.14-py3-none-any.whl
 """
 
 import argparse
@@ -20,8 +20,8 @@ import sys
 import tempfile
 import zipfile
 
-VERSION = "1.44.5"
-SHA256 = "8f16a56d1dff125dd65322ae021efa7ba5195a6db5102b96862566055b748921"
+VERSION = "1.45.14"
+SHA256 = "040fbdbb3f903cd62283732c3ee8028e06af0492b92886d4921f4ca5b2ee6871"
 WIRE = pathlib.Path(__file__).resolve().parents[1] / "src" / "simulated-aws" / "wire"
 API_VERSIONS = {
     "ec2": "2016-11-15",

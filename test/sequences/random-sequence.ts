@@ -1,4 +1,5 @@
-import fc, { type Arbitrary } from 'fast-check'
+import type { Arbitrary } from 'fast-check'
+import * as fc from 'fast-check'
 import { RECORDED } from '../migrations/recordings.ts'
 import { lineOf, parseLine } from '../simulator/command-line.ts'
 import { BUILDS, CONFIG_FILE } from '../simulator/user-files.ts'

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { Program } from '../simulator/process/load-program.ts'
 import { checkSequence, type Outcome } from './check-sequence.ts'
 import { randomSequence } from './random-sequence.ts'

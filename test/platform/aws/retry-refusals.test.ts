@@ -101,6 +101,8 @@ test('concurrent updates of a parameter all succeed', async () => {
     await setImmediate()
   }
   const written = [open(), open(), open()].map(({ ssm }) => ssm.send(parameter({ Overwrite: true })))
-  expect((await Promise.all(written)).map(({ Version }) => Version).toSorted((a, b) => a - b)).toEqual([1, 2, 3])
+  expect((await Promise.all(written)).map(({ Version }) => Version).toSorted((a, b) => a - b)).toEqual([
+    1, 2, 3,
+  ])
   expect(cloud.world.calls.get('ssm:PutParameter')).toBeGreaterThan(3)
 })

@@ -35,19 +35,9 @@ describe.each(services)('%s through the SDK', (service) => {
     }
     const answered = await sdkSender(service, server.endpoint)(operation, input)
     expect(seen).toEqual([input, service, operation])
-    expect(decoded(answered)).toEqual(asTheSdkKnows(output))
+    expect(decoded(answered)).toEqual(output)
   })
 })
-
-// Members that are in botocore's model, but not in the pinned SDK yet. The test fails when the SDK adds one.
-const NEWER_THAN_THE_SDK = ['AssociatedKmsKeys']
-
-function asTheSdkKnows(value: unknown): unknown {
-  if (Array.isArray(value)) return value.map(asTheSdkKnows)
-  if (!isPlain(value)) return value
-  const known = Object.entries(value).filter(([key]) => !NEWER_THAN_THE_SDK.includes(key))
-  return Object.fromEntries(known.map(([key, inner]) => [key, asTheSdkKnows(inner)]))
-}
 
 /** The SDK returns IAM's policies URI-encoded, as on the wire, and the price list's JSON as String objects. */
 function decoded(value: unknown): unknown {

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { evaluateConnectivity } from '../../../../src/actions/verify-ha/checks/connections/evaluate-connectivity.ts'
 import { observeConnectivity } from '../../../../src/actions/verify-ha/checks/connections/observe-connectivity.ts'
 import { gatherFacts } from '../../../../src/actions/verify-ha/checks/probes/facts.ts'

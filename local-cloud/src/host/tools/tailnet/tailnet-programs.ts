@@ -7,7 +7,7 @@ import plainTailscale from './plain-tailscale.sh'
 import plainTailscaled from './plain-tailscaled.sh'
 import { tailscaledUnit } from './tailscaled-unit.ts'
 
-/** The newest that Go 1.26 builds. */
+/** The version that the edge shape was tried with: see docs/what-is-tested.md. */
 export const TAILSCALE = '1.102.5'
 export const HEADSCALE = '0.29.3'
 

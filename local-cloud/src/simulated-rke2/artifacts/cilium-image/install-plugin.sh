@@ -8,7 +8,7 @@ put() {
 }
 mkdir -p "$bin/cilium-local-cloud"
 put /opt/cilium/package.json "$bin/cilium-local-cloud/package.json"
-[ ! -d /opt/cilium/chunks ] || cp -r /opt/cilium/chunks "$bin/cilium-local-cloud/"
+[ ! -d /opt/cilium/chunks ] || cp -R /opt/cilium/chunks "$bin/cilium-local-cloud/"
 put /opt/cilium/rke2.js "$bin/cilium-local-cloud/rke2.js"
 put /opt/cilium/cni-plugin.sh "$bin/loopback"
 put /opt/cilium/cni-plugin.sh "$bin/cilium-cni"
