@@ -14,6 +14,7 @@ import { examples } from './examples.ts'
 const OTHERS: Readonly<Record<string, Readonly<Record<string, boolean>>>> = {
   'actions/checkout': { 'persist-credentials': false, 'fetch-depth': false },
   'actions/setup-node': { 'node-version': false, 'package-manager-cache': false },
+  'actions/setup-python': { 'python-version-file': false },
   'actions/setup-go': { 'go-version': false, cache: false },
   'actions/cache': { path: true, key: true, 'restore-keys': false },
   'actions/attest': {

@@ -10,7 +10,7 @@ from pip._internal.models.index import PyPI
 
 WANTED = re.compile(
     r"\.tar\.gz$|-py3-none-any\.whl$|-py2\.py3-none-any\.whl$"
-    r"|-cp3(1[0-4]-cp31\d|\d+-abi3)-manylinux\w*_(x86_64|aarch64)[\w.]*\.whl$"
+    r"|-cp3(1[0-5]-cp31\d|\d+-abi3)-manylinux\w*_(x86_64|aarch64)[\w.]*\.whl$"
 )
 INDEX = "application/vnd.pypi.simple.v1+json"
 
