@@ -107,8 +107,11 @@ if [ -e "$FAKE/locked" ]; then rm "$FAKE/locked"; echo 'dpkg: error: dpkg fronte
   sleep: 'true',
 }
 
+/** The host may have these programs, as GitHub's runners have nginx. */
+const createBalancer = (fakes) => createMachine({ ...PACKAGES, ...fakes }, ['nginx', 'keepalived'])
+
 test('a load balancer’s packages are installed without changing others, and a teardown removes only those', () => {
-  const machine = createMachine({ ...PACKAGES, systemctl: FAKE_SYSTEMCTL, 'systemd-run': 'true' })
+  const machine = createBalancer({ systemctl: FAKE_SYSTEMCTL, 'systemd-run': 'true' })
   expect(machine.run(installBalancer())).toMatchObject({ code: 0, answer: { fresh: true } })
   expect(machine.run(installBalancer())).toMatchObject({ code: 0, answer: { fresh: false } })
   // curl was there before, and keeps its version.
@@ -120,8 +123,7 @@ test('a load balancer’s packages are installed without changing others, and a 
 })
 
 test('an nginx from elsewhere that has the module inside stays alone', () => {
-  const machine = createMachine({
-    ...PACKAGES,
+  const machine = createBalancer({
     nginx: 'echo "configure arguments: --with-stream --with-threads" >&2',
     systemctl: FAKE_SYSTEMCTL,
   })
@@ -164,7 +166,7 @@ test.each([
   ],
 ])('the nginx that we installed stays if the owner %s', (_, use) => {
   const systemctl = `[ "$1" = is-active ] && [ -e "$FAKE/$2" ] && exec echo active\n${FAKE_SYSTEMCTL}`
-  const machine = createMachine({ ...PACKAGES, systemctl, 'systemd-run': 'true' })
+  const machine = createBalancer({ systemctl, 'systemd-run': 'true' })
   machine.run(installBalancer())
   machine.enter(['sh', '-c', use])
   const restore = restoreMachine()

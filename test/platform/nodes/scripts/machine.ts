@@ -34,11 +34,11 @@ mkdir -p /mnt/upper/rancher /mnt/work
 mount --all --fstab "$home/fstab"
 # mount skips a line that it can't parse, and succeeds.
 for place in ${KEPT.join(' ')}; do [ $place -ef "$home/disk$place" ]; done
-if [ "$WITHOUT" ]; then
-  mkdir /mnt/bin /mnt/bin-work
-  mount -t overlay overlay -o lowerdir=/usr/bin,upperdir=/mnt/bin,workdir=/mnt/bin-work /usr/bin
-  (cd /usr/bin; rm $WITHOUT)
-fi
+[ -z "$WITHOUT" ] || for bin in bin sbin; do
+  mkdir /mnt/$bin /mnt/$bin-work
+  mount -t overlay overlay -o lowerdir=/usr/$bin,upperdir=/mnt/$bin,workdir=/mnt/$bin-work /usr/$bin
+  (cd /usr/$bin; rm -f $WITHOUT)
+done
 ip -batch - <<END
 link set lo up
 address add 169.254.169.254/32 dev lo
