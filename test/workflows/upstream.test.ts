@@ -22,11 +22,20 @@ const clusterOf = ({ with: { rke2 } }: Job) => ({
   steps: [{ run: `[ "$BROKEN" != ${rke2} ]` }],
 })
 
+/** act would download that action. */
+const withoutSetupNode = (job: Job) => ({
+  ...job,
+  steps: job.steps.filter(({ uses }) => !uses?.startsWith('actions/setup-node@')),
+})
+
 beforeAll(async () => {
   api = await startGithubApi({ tokens: { 'token-that-writes': 'write' } })
   makeCaller(repository)
   const workflow = parse(textOf(`${REUSABLE}/upstream.yml`))
-  const jobs = Object.entries<Job>(workflow.jobs).map(([id, job]) => [id, job.uses ? clusterOf(job) : job])
+  const jobs = Object.entries<Job>(workflow.jobs).map(([id, job]) => [
+    id,
+    job.uses ? clusterOf(job) : withoutSetupNode(job),
+  ])
   writeWorkflow(repository, 'upstream', stringify({ ...workflow, jobs: Object.fromEntries(jobs) }))
   mkdirSync(join(repository, 'bin'))
   cpSync(join(root, 'bin/upstream-issue.mjs'), join(repository, 'bin/upstream-issue.mjs'))

@@ -73,7 +73,7 @@ export const meshScript = (peers: readonly Pick<ClusterNode, 'name' | 'privateIp
     answer: meshProbe,
   })
 
-export function evaluateMesh(nodes: readonly NodeAnswer<MeshProbe>[]): Verdict {
+function evaluateMesh(nodes: readonly NodeAnswer<MeshProbe>[]): Verdict {
   const probes = answers(nodes)
   const routes = (of: 'relayed' | 'silent' | 'lost' | 'looped') =>
     probes.flatMap(({ node, answer }) => answer[of].map((name) => `${node.name} → ${name}`))

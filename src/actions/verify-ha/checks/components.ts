@@ -49,7 +49,7 @@ function isOverdue({ state, age }: ComponentProblem): boolean {
  * may be waiting for a later step.
  * @param nodes the names of all nodes
  */
-export function evaluateComponents(found: Components, nodes: readonly string[]): Verdict {
+function evaluateComponents(found: Components, nodes: readonly string[]): Verdict {
   const relevant = found.troubles.filter((one) => (one.release || isManifest(one)) && !isCilium(one))
   const named = relevant.filter((one) => isOverdue(one) || isAwaited(one, found))
   const problems = named.map((one) => toProblem(one, found, nodes))

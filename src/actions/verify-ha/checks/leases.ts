@@ -72,7 +72,7 @@ const showsNoManager = (servers: readonly NodeAnswer<ServerProbe>[]) =>
   answers(servers).every(({ answer: { managers } }) => managers && !Object.keys(managers).length)
 
 /** Fails unless every server could take each lease. */
-export function evaluateStandbys(
+function evaluateStandbys(
   servers: readonly NodeAnswer<ServerProbe>[],
   disabled: ClusterProbe['leases']['disabled'] = {},
 ): Verdict | undefined {

@@ -32,10 +32,9 @@ const loadProbe = z.object({
   /** Percent of the last ten seconds in which a process waited for a processor; null if the kernel does not count it. */
   waiting: z.number().nullable(),
 })
-export type LoadProbe = z.output<typeof loadProbe>
+type LoadProbe = z.output<typeof loadProbe>
 
-export const loadScript = () =>
-  defineScript({ name: 'check-load', body, answer: loadProbe, timeoutSeconds: 60 })
+const loadScript = () => defineScript({ name: 'check-load', body, answer: loadProbe, timeoutSeconds: 60 })
 
 /** The error of the request to a node's Cilium agent. No answer counts as a timeout, except if the agent's container is missing: then RKE2 is stopped, not slow. */
 const ciliumErrorOf = ({ agent, error, isStopped }: NodeProbe) => (agent || isStopped ? error : 'timed out')
@@ -45,7 +44,7 @@ const localErrorsOf = ({ errors: { health = '', status = '' } }: ServerProbe['et
   [health, status].filter((error) => !error.startsWith('etcdserver'))
 
 /** Running machines that did not answer, or on which a request timed out. */
-export function slowNodes(
+function slowNodes(
   nodes: readonly NodeAnswer<NodeProbe>[],
   servers: readonly NodeAnswer<ServerProbe>[],
 ): ClusterNode[] {
@@ -70,7 +69,7 @@ const isBusy = ({ load, processors, waiting }: LoadProbe) =>
  * A busy machine is only a fault if a request timed out on it.
  * @param loads the load of the machines on which a request timed out
  */
-export function evaluateMachines(
+function evaluateMachines(
   nodes: readonly NodeAnswer<unknown>[],
   loads: readonly NodeAnswer<LoadProbe>[],
   isForeign = false,
