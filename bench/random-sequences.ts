@@ -1,27 +1,38 @@
 import { checkSequence } from '../test/sequences/check-sequence.ts'
-import { OPERATIONS, SAMPLE } from '../test/sequences/sample.ts'
+import { OPERATIONS, SAMPLE, UNDISTURBED } from '../test/sequences/sample.ts'
 import { describeFailure, sequenceOf, shrink } from '../test/sequences/search.ts'
-import { loadProgram } from '../test/simulator/process/load-program.ts'
+import { loadProgram, type Program } from '../test/simulator/process/load-program.ts'
 
 export { SAMPLE }
 
 /** Greedily, few seeds that together finish every operation. */
-function sampleOf(covered: ReadonlyMap<number, ReadonlySet<string>>, missing = OPERATIONS): number[] {
+function sampleOf(covered: ReadonlyMap<number, ReadonlySet<string>>, missing: readonly string[]): number[] {
   const left = [...covered].map(([seed, names]) => ({ seed, rest: missing.filter((one) => !names.has(one)) }))
   const [best] = left.toSorted((one, other) => one.rest.length - other.rest.length)
   return best && best.rest.length < missing.length ? [best.seed, ...sampleOf(covered, best.rest)] : []
+}
+
+/** What the sample has to finish, because the named sequences don't. */
+async function operationsForSeeds(program: Program): Promise<string[]> {
+  const covered: string[] = []
+  for (const sequence of Object.values(UNDISTURBED))
+    covered.push(...(await checkSequence(sequence, program)).covered)
+  return OPERATIONS.filter((one) => !covered.includes(one))
 }
 
 function printSummary(
   broken: ReadonlyMap<string, number[]>,
   covered: ReadonlyMap<number, Set<string>>,
   finished: ReadonlySet<string>,
+  wanted: readonly string[],
 ): void {
   for (const [rule, some] of broken) console.error(`✗ ${rule}: seeds ${some.join(', ')}`)
-  const missing = OPERATIONS.filter((one) => !finished.has(one))
+  const missing = wanted.filter((one) => !finished.has(one))
   if (covered.size > SAMPLE.length)
     console.error(
-      missing.length ? `never finished: ${missing.join(', ')}` : `a sample: ${sampleOf(covered).join(', ')}`,
+      missing.length
+        ? `never finished: ${missing.join(', ')}`
+        : `a sample: ${sampleOf(covered, wanted).join(', ')}`,
     )
 }
 
@@ -37,7 +48,7 @@ export async function playSeeds(
   const finished: string[] = []
   for (const seed of seeds) {
     const started = performance.now()
-    const outcome = await checkSequence(sequenceOf(seed), program)
+    const outcome = await checkSequence(await sequenceOf(seed), program)
     seconds.push((performance.now() - started) / 1000)
     steps.push(outcome.transcript.length)
     if (steps.length % 50 === 0) console.error(`${steps.length} of ${seeds.length}`)
@@ -51,6 +62,6 @@ export async function playSeeds(
         `\n${describeFailure(seed, shrinks ? await shrink(seed, isNew, program) : outcome, lines)}`,
       )
   }
-  printSummary(broken, covered, new Set(finished))
+  printSummary(broken, covered, new Set(finished), await operationsForSeeds(program))
   return { seconds, steps, failed: new Set([...broken.values()].flat()).size }
 }

@@ -25,7 +25,7 @@ export const OPERATIONS = [
 ]
 
 /** Few seeds that do all that, together with `UNDISTURBED`. After a change of the generator, `npm run bench -- sequences` names others. */
-export const SAMPLE = [20, 83, 122, 21, 57, 3, 87, 152, 140, 4, 6, 12]
+export const SAMPLE = [157, 141, 73, 150, 11, 33, 154]
 
 /** What those seeds only do after a fault or a signal, and so may or may not finish. */
 export const UNDISTURBED: Record<string, Sequence> = {

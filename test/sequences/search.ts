@@ -6,7 +6,8 @@ import type { Sequence } from './sequence.ts'
 
 const drawing = (seed: number) => ({ seed, numRuns: 1, unbiased: true })
 
-export const sequenceOf = (seed: number): Sequence => fc.sample(randomSequence, drawing(seed))[0] as Sequence
+export const sequenceOf = async (seed: number) =>
+  (await fc.sample(randomSequence, drawing(seed)))[0] as Sequence
 
 /** The shortest form of a seed's sequence that still breaks this rule. */
 export async function shrink(seed: number, rule: string, program?: Program): Promise<Outcome> {
@@ -20,9 +21,14 @@ export async function shrink(seed: number, rule: string, program?: Program): Pro
   }
   const breaks = async (sequence: Sequence) =>
     (await outcomeOf(sequence)).violations.some(([one]) => one === rule)
-  const holds = fc.asyncProperty(randomSequence, async (sequence) => !(await breaks(sequence)))
-  const { counterexample } = await fc.check(holds, drawing(seed))
-  let shortest = counterexample?.[0] ?? sequenceOf(seed)
+  const holds = fc.property(randomSequence, async (sequence) => !(await breaks(sequence)))
+  let shortest = await sequenceOf(seed)
+  const keepShortest = () => ({
+    onAllRunsComplete({ counterexample }: fc.RunDetails<[Sequence]>) {
+      shortest = counterexample?.[0] ?? shortest
+    },
+  })
+  await fc.assert(holds, { ...drawing(seed), noDefaultPlugins: true, plugins: [keepShortest] })
   // fast-check leaves out whole episodes only.
   for (let at = shortest.steps.length - 1; at >= 0; at--) {
     const shorter = { ...shortest, steps: shortest.steps.toSpliced(at, 1) }

@@ -8,7 +8,7 @@ const outcomes: Record<string, Outcome> = {}
 /** Plays a seed or a named sequence once, for whichever test asks first. The named ones cover the wire. */
 async function outcomeOf(name: number | string): Promise<Outcome> {
   outcomes[name] ??= await (typeof name === 'number'
-    ? checkSequence(sequenceOf(name), undefined, { sendsChanges: false })
+    ? checkSequence(await sequenceOf(name), undefined, { sendsChanges: false })
     : checkSequence(UNDISTURBED[name]))
   return outcomes[name]
 }

@@ -109,7 +109,6 @@ describe('stdin', () => {
       'create-input-key': () => ({ key }),
       'write-input-part': () => ({}),
       'decrypt-input': ({ machine }) => received.add(nodeName(machine)) && {},
-      'stop-command': () => ({ stopped: true }),
     })
     answer((name) => (received.has(name) ? { readInput: true } : undefined))
     stdin = new PassThrough()
@@ -198,7 +197,6 @@ test.each([
 
 test('Ctrl-C stops the command on the nodes', async () => {
   answer(() => undefined)
-  played.account.scripts['stop-command'] = () => ({ stopped: true })
   const interrupt = { signal: 'SIGINT', at: /ListCommandInvocations/ } as const
   const { exitCode, scripts } = await played.run('exec shop --on agents -- sleep 600', interrupt)
   expect(exitCode).toBe(130)

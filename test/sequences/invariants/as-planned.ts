@@ -98,7 +98,8 @@ function* compareDeleted(turn: Turn, { outputs, text }: Result): Iterable<Violat
 /** What happened is what the dry run said. */
 export const asPlanned: Invariant = function* (turn) {
   const { dryRun, operation } = turn
-  if (!dryRun) return
+  // `up` finds invited machines without `machines: own` too.
+  if (!dryRun || dryRun.text.includes('plan does not support your own machines')) return
   if (dryRun.exitCode !== 0) {
     const changed = [
       ...launchedIn(turn),

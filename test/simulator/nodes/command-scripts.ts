@@ -5,6 +5,7 @@ import { packedFile } from './script.ts'
 /** The scripts that run what the user has given. All of that succeeds. */
 export const commandScripts: Scripts = {
   exec: () => packedFile(JSON.stringify({ ending: 'exited', code: 0 })),
+  'stop-command': () => ({ stopped: true }),
   'node-setup'({ machine: { disk }, settings }) {
     const script = requestOf(settings).script.trim()
     if (disk.setups?.includes(script)) return { state: 'done-before' }

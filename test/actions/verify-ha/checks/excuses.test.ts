@@ -117,7 +117,7 @@ test.each([3, 12, 200].flatMap((size) => Object.keys(EXCUSES).map((excuse) => [s
       .map(([create, ends]) => create(...ends))
     const excusable = fault.filter(({ drop }) => excuse !== 'a policy' || drop)
     const other = fc.oneof({ arbitrary: fault, weight: 8 }, node.map(withoutPod))
-    const property = fc.asyncProperty(excusable, other, async (old, added) => {
+    const property = fc.property(excusable, other, async (old, added) => {
       fc.pre(old.pattern !== added.pattern)
       expect(await EXCUSES[excuse](cluster, old, [])).toBe('warn')
       expect(await EXCUSES[excuse](cluster, old, [added])).toBe('fail')
