@@ -23,15 +23,14 @@ async function operationsForSeeds(program: Program): Promise<string[]> {
 function printSummary(
   broken: ReadonlyMap<string, number[]>,
   covered: ReadonlyMap<number, Set<string>>,
-  finished: ReadonlySet<string>,
   wanted: readonly string[],
 ): void {
   for (const [rule, some] of broken) console.error(`✗ ${rule}: seeds ${some.join(', ')}`)
-  const missing = wanted.filter((one) => !finished.has(one))
+  const missing = wanted.filter((one) => !covered.values().some((names) => names.has(one)))
   if (covered.size > SAMPLE.length)
     console.error(
       missing.length
-        ? `never finished: ${missing.join(', ')}`
+        ? `never finished without a fault or a signal: ${missing.join(', ')}`
         : `a sample: ${sampleOf(covered, wanted).join(', ')}`,
     )
 }
@@ -45,14 +44,12 @@ export async function playSeeds(
   const [seconds, steps]: [number[], number[]] = [[], []]
   const broken = new Map<string, number[]>()
   const covered = new Map<number, Set<string>>()
-  const finished: string[] = []
   for (const seed of seeds) {
     const started = performance.now()
     const outcome = await checkSequence(await sequenceOf(seed), program)
     seconds.push((performance.now() - started) / 1000)
     steps.push(outcome.transcript.length)
     if (steps.length % 50 === 0) console.error(`${steps.length} of ${seeds.length}`)
-    finished.push(...(outcome.finished ?? []))
     const rules = [...new Set(outcome.violations.map(([rule]) => rule))]
     if (!rules.length) covered.set(seed, outcome.covered)
     const isNew = rules.find((rule) => !broken.has(rule))
@@ -62,6 +59,6 @@ export async function playSeeds(
         `\n${describeFailure(seed, shrinks ? await shrink(seed, isNew, program) : outcome, lines)}`,
       )
   }
-  printSummary(broken, covered, new Set(finished), await operationsForSeeds(program))
+  printSummary(broken, covered, await operationsForSeeds(program))
   return { seconds, steps, failed: new Set([...broken.values()].flat()).size }
 }

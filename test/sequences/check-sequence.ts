@@ -40,8 +40,6 @@ export interface Outcome {
   readonly violations: Violation[]
   /** What has ended with 0, and its scripts: `scale`, `uses scale`, `up --from`, `drain-node`. Also signals, and the recording. Only what every run repeats. */
   readonly covered: Set<string>
-  /** The same, also after a fault or a signal. */
-  readonly finished?: Set<string>
   /** What the last command has printed. */
   text: string
 }
@@ -371,5 +369,5 @@ export async function checkSequence(
   user.close()
   const { transcript, violations, text } = session
   const covered = new Set([...session.covered].filter((name) => repeatable?.includes(name) ?? true))
-  return { transcript, violations, covered, text, finished: session.covered }
+  return { transcript, violations, covered, text }
 }

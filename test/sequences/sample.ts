@@ -45,6 +45,17 @@ export const UNDISTURBED: Record<string, Sequence> = {
       { together: ['upgrade shop --restart --timeout 5m', 'sweep'], at: 2 },
     ],
   },
+  'a lost quorum, and a shutdown': {
+    steps: [
+      { line: 'uses cluster shop --servers 3 --agents 1 --ttl 30d --teardown never' },
+      { line: 'exec shop --on all -- true' },
+      { lose: ['shop-server-1', 'shop-server-2'] },
+      { line: 'recover shop --confirm shop' },
+      { shutDown: ['shop-agent-1'] },
+      { line: 'up shop --cluster-owner acme/shop' },
+      { line: 'down shop' },
+    ],
+  },
   'what deletes later': {
     steps: [
       {
