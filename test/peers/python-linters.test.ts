@@ -43,5 +43,5 @@ test('a new file is checked, and an old file once it imports the library', () =>
 })
 
 test('the list of exempt files only shrinks', () => {
-  expect(uncheckedPython()).toHaveLength(35)
+  expect(uncheckedPython()).toHaveLength(33)
 })

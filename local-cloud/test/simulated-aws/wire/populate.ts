@@ -120,15 +120,16 @@ const times = <T>(count: number, make: () => T): T[] => Array.from({ length: cou
 
 const size = (shape: Shape, wanted: number) => Math.min(Math.max(wanted, shape.min ?? 0), shape.max ?? wanted)
 
+/** Python counts code points, and JavaScript code units, so a text must fit both ways. */
 function stretch(shape: ScalarShape, text: string): string {
   const cut = text.slice(0, shape.max)
   return cut === ''
     ? 'x'.repeat(shape.min ?? 0)
-    : cut.repeat(Math.ceil((shape.min ?? 0) / cut.length) || 1).slice(0, shape.max)
+    : cut.repeat(Math.ceil((shape.min ?? 0) / [...cut].length) || 1).slice(0, shape.max)
 }
 
 function allowed(shape: ScalarShape, text: string): boolean {
-  if (text.length < (shape.min ?? 0) || text.length > (shape.max ?? text.length)) return false
+  if ([...text].length < (shape.min ?? 0) || text.length > (shape.max ?? text.length)) return false
   if (/[\ud800-\udbff]$/.test(text)) return false
   return !shape.pattern || new RegExp(`^(?:${shape.pattern})$`, 'u').test(text)
 }
