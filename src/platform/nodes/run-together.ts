@@ -52,9 +52,9 @@ export const runForEach = <Context extends Stoppable, Item, Result>(
     items.map((item) => (stepContext: Context) => step(stepContext, item)),
   )
 
-/** A runner whose commands are also cancelled by `own`. */
+/** A runner whose commands are also cancelled by `own`, unless they clean up. */
 const stopWith = (runner: NodeRunner, own: AbortSignal): NodeRunner => ({
-  run: (script, nodes, signal = own) => runner.run(script, nodes, signal),
+  run: (script, nodes, signal = script.isCleanup ? undefined : own) => runner.run(script, nodes, signal),
 })
 
 /** An aborted step throws the reason, some with an explanation around it. */
