@@ -20,19 +20,11 @@ async function operationsForSeeds(program: Program): Promise<string[]> {
   return OPERATIONS.filter((one) => !covered.includes(one))
 }
 
-function printSummary(
-  broken: ReadonlyMap<string, number[]>,
-  covered: ReadonlyMap<number, Set<string>>,
-  wanted: readonly string[],
-): void {
-  for (const [rule, some] of broken) console.error(`✗ ${rule}: seeds ${some.join(', ')}`)
+function describeSample(covered: ReadonlyMap<number, Set<string>>, wanted: readonly string[]): string {
   const missing = wanted.filter((one) => !covered.values().some((names) => names.has(one)))
-  if (covered.size > SAMPLE.length)
-    console.error(
-      missing.length
-        ? `never finished without a fault or a signal: ${missing.join(', ')}`
-        : `a sample: ${sampleOf(covered, wanted).join(', ')}`,
-    )
+  return missing.length
+    ? `never finished without a fault or a signal: ${missing.join(', ')}`
+    : `a sample: ${sampleOf(covered, wanted).join(', ')}`
 }
 
 /** Plays the sequence of each seed. Prints the first one that breaks each rule, and in the end the seeds of all. */
@@ -59,6 +51,7 @@ export async function playSeeds(
         `\n${describeFailure(seed, shrinks ? await shrink(seed, isNew, program) : outcome, lines)}`,
       )
   }
-  printSummary(broken, covered, await operationsForSeeds(program))
+  for (const [rule, some] of broken) console.error(`✗ ${rule}: seeds ${some.join(', ')}`)
+  if (covered.size > SAMPLE.length) console.error(describeSample(covered, await operationsForSeeds(program)))
   return { seconds, steps, failed: new Set([...broken.values()].flat()).size }
 }
