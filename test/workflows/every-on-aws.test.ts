@@ -164,7 +164,8 @@ test.each([
   await start(['--topology', topology])
   const cloud = { endpoint: account.ready.endpoint, ssm: new SSM(account.administrator) }
   const tailnet = topology === 'edge' ? (await startTailnet(cloud)).settings : {}
-  const inputs = { 'cluster-name': 'berlin', ...ONE_SERVER, ttl: '1d' }
+  const address = balancer ? { 'balancer-address': '192.168.10.5' } : {}
+  const inputs = { 'cluster-name': 'berlin', ...ONE_SERVER, ...address, ttl: '1d' }
   // The machines share this host's memory and disk.
   const more = { 'small-machines': 'warn', ...tailnet }
   const join = async () => {

@@ -29,7 +29,7 @@ step('a setting of the image that contradicts the cluster’s is reported before
 step('data of another node is reported at once', async () => {
   await onNode(cloud, NODE, `mkdir -p ${OLD_DATA}`)
   const { log } = await cloud.act('bootstrap-first-server', inputs)
-  expect(log).toContain('has the data of another node')
+  expect(log).toContain('RKE2 has data on this machine, but /etc/rancher/rke2/config.yaml has no node-ip')
   await onNode(cloud, NODE, `rm -r ${OLD_DATA}`)
 })
 
