@@ -6,6 +6,8 @@ suite=trixie
 # No nftables, as on a new laptop: the first start has to install it.
 packages=linux-image-cloud-amd64,systemd-sysv,systemd-resolved,libpam-systemd,dbus,udev,kmod,apparmor,docker.io,docker-cli,docker-buildx
 packages+=,iptables,iproute2,sudo,openssh-server,cloud-init,ca-certificates,curl,git,python3,procps,e2fsprogs,zstd,openssl,busybox-static
+# Node.js needs it.
+packages+=,libatomic1
 # The guest has no route out, so it gets these from a repository on its own disk.
 offered='nftables etcd-server etcd-client nginx libnginx-mod-stream keepalived'
 

@@ -4,6 +4,7 @@ import { joinMesh, restoreMachine } from '../../src/features/own-machines/machin
 import { nginxConfig } from '../../src/features/own-machines/nginx-config.ts'
 import { configureBalancer, installBalancer } from '../../src/features/own-machines/pair-scripts.ts'
 import { PARAMETER_STORE } from '../../src/platform/nodes/lib/parameter-store.ts'
+import { withoutComments } from '../../src/platform/nodes/lib/without-comments.ts'
 import { installRke2 } from '../../src/platform/nodes/scripts.ts'
 import { story } from '../story.ts'
 import { bootGuest, eventually, type Guest } from './guest.ts'
@@ -32,7 +33,7 @@ const UNITS = [
 const send = (script) =>
   runScript(guest, ID, {
     ...script,
-    body: script.body.replace(PARAMETER_STORE, 'parameter_store() { :; }\n'),
+    body: script.body.replace(withoutComments(PARAMETER_STORE), 'parameter_store() { :; }\n'),
   })
 
 const configure = (servers: string[]) =>
