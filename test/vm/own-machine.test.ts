@@ -21,6 +21,7 @@ import {
 let guest: Guest
 const ID = 'mi-1'
 const [OWN, FLOATING, IN_TAILNET] = ['10.1.0.4', '10.1.0.9', '100.64.0.1']
+const OWNERS_FILE = '/etc/cni/net.d/90-owner.conflist'
 const UNITS = [
   'rke2-action-nginx',
   'rke2-action-keepalived',
@@ -64,6 +65,7 @@ beforeAll(async () => {
   guest = await bootGuest()
   serveRelease(guest)
   await guest.run('root', STAND_INS)
+  await guest.run('root', `mkdir -p /etc/cni/net.d && echo '{}' >${OWNERS_FILE}`)
 })
 afterAll(() => guest.stop())
 
@@ -111,9 +113,9 @@ step('after a reboot all of them run, and RKE2 has waited for the tailnet', asyn
 })
 
 step('a teardown leaves no unit, and its timer ends the registration', async () => {
-  // Docker's containerd has created that directory.
   const notes = ['/etc/cni stays, because it was in use before the cluster']
   expect(await send(restoreMachine())).toEqual({ left: [], notes })
+  expect(await guest.run('root', `cat ${OWNERS_FILE}`)).toBe('{}')
   await eventually(
     'the timer',
     async () => (await guest.attempt('root', 'test -e /var/lib/rke2-action')).code === 1,
