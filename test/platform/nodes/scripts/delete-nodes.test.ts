@@ -5,12 +5,13 @@ import { createMachine } from './machine.ts'
 const script = deleteNodes(['pr-42-agent-1', 'pr-42-agent-2'])
 
 /** A fake kubectl that logs its arguments. `does` has more cases, in addition to lists of these names. */
-const machine = (there: { nodes: string; secrets: string }, does = '*) ;;') =>
+const machine = (there: { nodes: string; secrets: string; pods?: string }, does = '*) ;;') =>
   createMachine({
     kubectl: `echo "$*" >>"$FAKE/calls"
 case "$*" in
 *"get node"*) [ -e "$FAKE/gone" ] || printf '${there.nodes}' ;;
 *"get secret"*) printf '${there.secrets}' ;;
+*"-n kube-system get pods"*) printf '${there.pods ?? ''}' ;;
 ${does}
 esac`,
   })
@@ -36,17 +37,34 @@ test('deletes the Nodes with these names and their passwords, and no others', ()
   ])
 })
 
+const PODS = 'pr-42-server-1 cilium-a\\npr-42-agent-2 cilium-b\\npr-42-agent-22 cilium-c\\n'
+
+test.each([
+  ['this run', THERE.nodes],
+  ['an interrupted run', ''],
+])('the system pods of a Node that %s has deleted are deleted too, and no others', (_, nodes) => {
+  const { run, calls } = machine({ nodes, secrets: '', pods: PODS }, `${DELETED}; touch "$FAKE/gone" ;;`)
+  expect(run(script)).toMatchObject({ code: 0, answer: { missing: '' } })
+  expect(calls().match(/delete pod.*/g)).toEqual([
+    'delete pod cilium-b --force --ignore-not-found --wait=false',
+  ])
+})
+
 test('a Node that a finalizer holds is waited for, and is no error', () => {
-  const { run, calls } = machine(THERE, `${DELETED} ;;`)
+  const { run, calls } = machine({ ...THERE, pods: PODS }, `${DELETED} ;;`)
   expect(run(deleteNodes(['pr-42-agent-1', 'pr-42-agent-2'], 0))).toMatchObject({
     code: 0,
     answer: { missing: 'Kubernetes is still deleting pr-42-agent-2' },
   })
-  expect(calls()).not.toContain('delete secret')
+  expect(calls()).not.toMatch(/delete (secret|pod)/)
 })
 
 test('nothing is deleted if none of them exists', () => {
-  const { run, calls } = machine({ nodes: 'node/pr-42-server-1\\n', secrets: '' })
+  const { run, calls } = machine({
+    nodes: 'node/pr-42-server-1\\n',
+    secrets: '',
+    pods: 'pr-42-server-1 cilium-a',
+  })
   expect(run(script)).toMatchObject({ code: 0, answer: { missing: '', deleted: [] } })
   expect(calls()).not.toContain('delete')
 })
