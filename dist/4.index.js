@@ -5036,6 +5036,13 @@ find_of -n kube-system secret "\${names[@]/%/.node-password.rke2}"
 if [ "\${#found[@]}" -gt 0 ]; then
   try_kubectl -n kube-system delete "\${found[@]}" --ignore-not-found --timeout=30s
 fi
+# Kubernetes keeps a deleted Node's pods for up to a minute. Until then Cilium's DaemonSet would count that Node, and a new machine with its
+# name would seem to have a ready agent and control plane.
+try_kubectl -n kube-system get pods -o 'jsonpath={range .items[*]}{.spec.nodeName} {.metadata.name}{"\\n"}{end}'
+mapfile -t found < <(awk -v names=" $NAMES " 'NF == 2 && index(names, " " $1 " ") { print $2 }' <<<"\${output:-}")
+if [ "\${#found[@]}" -gt 0 ]; then
+  try_kubectl -n kube-system delete pod "\${found[@]}" --force --ignore-not-found --wait=false
+fi
 MISSING=\${missing:-} DELETED=$deleted python3 -ISc '
 import json, os
 e = os.environ
