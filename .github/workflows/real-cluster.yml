@@ -83,7 +83,13 @@ jobs:
         with: { cloud: local, images: 'shop:pr', logs-of: shop, rke2-config: 'profile: cis' }
       - run: helm install shop ./chart --namespace shop --create-namespace --wait --timeout 2m
 
-      - run: kubectl exec --namespace shop deployment/shop -- wget -qO- http://shop/health
+      - name: The Service answers, which it does a moment after its pod is ready
+        run: |
+          for _ in 1 2 3 4 5; do
+            kubectl exec --namespace shop deployment/shop -- wget -qO- http://shop/health && exit 0
+            sleep 1
+          done
+          exit 1
       - run: ../check-start.sh
 
   failover:

@@ -51,9 +51,14 @@ jest.setTimeout(3 * 3_600_000)
   })
 
   step('the chart installs, and a pod finds its Service by name', async () => {
+    // Helm returns once the pod is ready, which is a moment before its Service forwards to it.
     const script = `helm install shop ${RECIPES}/chart --wait
-      kubectl exec deployment/shop -- wget -qO- http://shop/health`
-    expect(await job.run(script)).toMatchObject({ code: 0 })
+      for attempt in 1 2 3 4 5; do
+        kubectl exec deployment/shop -- wget -qO- http://shop/health && exit 0
+        sleep 1
+      done
+      exit 1`
+    expect(await job.run(script)).toMatchObject({ code: 0, output: expect.stringMatching(/^ok$/m) })
   })
 
   step('a pod’s limit on memory holds', async () => {
