@@ -108,7 +108,8 @@ const LONGEST_MS = 900_000
       const config = { 'rke2-config': { 'kube-apiserver-arg': ['feature-gates=NoSuchGate=true'] } }
       const run = await checkOnRunner({ releases, config, workflow: inlinedCheck('local') })
       expect(resultsOfSix(run)).toEqual(failingIn('bootstrap-first-server'))
-      expect(run.status).toMatch(/^failure: bootstrap-first-server: kube-apiserver .*NoSuchGate/)
+      expect(run.status).toMatch(/^failure: bootstrap-first-server: suspect kube-apiserver-arg feature-gates/)
+      expect(run.log).toContain('unrecognized feature gate: NoSuchGate')
     },
     LONGEST_MS,
   )
