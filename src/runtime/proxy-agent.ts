@@ -1,3 +1,4 @@
+import { once } from 'node:events'
 import { readFileSync } from 'node:fs'
 import type { Agent } from 'node:http'
 import { Agent as HttpsAgent } from 'node:https'
@@ -9,13 +10,22 @@ import { messageOf, UserError } from './errors.ts'
 // Keep connections open: waits poll every few seconds.
 const KEEP = { keepAlive: true }
 
+/** Node.js drops a new socket that has unread data, such as a quick answer to the TLS handshake. So a request gets it only after that. */
+class TunnelAgent extends HttpsProxyAgent<string> {
+  override async connect(...args: Parameters<HttpsProxyAgent<string>['connect']>) {
+    const socket = await super.connect(...args)
+    if (socket instanceof tls.TLSSocket) await once(socket, 'secureConnect')
+    return socket
+  }
+}
+
 /**
  * The agent for requests through the runner's proxy: reads HTTPS_PROXY, HTTP_PROXY and NO_PROXY as GitHub's own actions do.
  * Undefined when no proxy applies.
  */
 export function proxyAgent(url: string): HttpsProxyAgent<string> | undefined {
   const proxy = getProxyUrl(new URL(url))
-  return proxy && new HttpsProxyAgent(proxy, { ...KEEP, ...trusted() })
+  return proxy && new TunnelAgent(proxy, { ...KEEP, ...trusted() })
 }
 
 /**

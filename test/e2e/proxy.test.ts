@@ -2,6 +2,7 @@ import { execFileSync } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { createServer, type IncomingMessage } from 'node:http'
+import { get } from 'node:https'
 import { type AddressInfo, connect, type Server, type Socket } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -15,6 +16,7 @@ import { serveS3 } from '../../local-cloud/src/simulated-aws/services/s3/serve-s
 import { createWorld } from '../../local-cloud/src/simulated-aws/world/world.ts'
 import { startWireServer } from '../../local-cloud/test/simulated-aws/wire/wire-server.ts'
 import { systemClock } from '../../src/runtime/clock.ts'
+import { proxyAgent } from '../../src/runtime/proxy-agent.ts'
 import { cleanUpAfterEach } from '../after-test.ts'
 import { runAction } from '../run-action.ts'
 import { dist } from './cloud.ts'
@@ -49,6 +51,25 @@ function certificate(): { key: string; cert: string } {
   })
   return { key, cert }
 }
+
+test('a request gets its tunnel after the TLS handshake, whose unread answer would make Node.js drop it', async () => {
+  const { key, cert } = certificate()
+  const tlsPort = await listen(createTlsServer({ key: readFileSync(key), cert: readFileSync(cert) }))
+  const proxy = createServer().on('connect', (_, client: Socket) => {
+    client.write('HTTP/1.1 200 Connection established\r\n\r\n')
+    bridge(client, connect(tlsPort, '127.0.0.1'))
+  })
+  const before = { ...process.env }
+  process.env['https_proxy'] = `http://127.0.0.1:${await listen(proxy)}`
+  const agent = proxyAgent('https://aws.test')
+  delete process.env['https_proxy']
+  Object.assign(process.env, before)
+  expect(agent).toBeDefined()
+  const request = get('https://aws.test', { agent, ca: readFileSync(cert) }).on('error', () => {})
+  const [socket] = await once(request, 'socket')
+  expect(socket.authorized).toBe(true)
+  request.destroy()
+})
 
 test('the committed bundle works through a proxy, with end-to-end TLS', async () => {
   const controller = new AbortController()
