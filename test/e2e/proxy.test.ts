@@ -19,6 +19,7 @@ import { systemClock } from '../../src/runtime/clock.ts'
 import { proxyAgent } from '../../src/runtime/proxy-agent.ts'
 import { cleanUpAfterEach } from '../after-test.ts'
 import { runAction } from '../run-action.ts'
+import { saveEnv } from '../save-env.mjs'
 import { dist } from './cloud.ts'
 
 const afterTest = cleanUpAfterEach()
@@ -41,6 +42,17 @@ async function listen(server: Server): Promise<number> {
 /** Unlike `pipe`, this also closes one side when the other is reset. */
 const bridge = (one: Socket, other: Socket) => pipeline(one, other, one, () => {})
 
+/** Every tunnel leads to `tlsPort`. `tunnels` has the hosts that were asked for. */
+async function startProxy(tlsPort: number) {
+  const tunnels = new Set<string>()
+  const proxy = createServer().on('connect', (request: IncomingMessage, client: Socket) => {
+    tunnels.add(request.url ?? '')
+    client.write('HTTP/1.1 200 Connection established\r\n\r\n')
+    bridge(client, connect(tlsPort, '127.0.0.1'))
+  })
+  return { url: `http://127.0.0.1:${await listen(proxy)}`, tunnels }
+}
+
 /** A certificate for `aws.test`, which has no DNS record, so it can only be reached through the proxy. */
 function certificate(): { key: string; cert: string } {
   const [key, cert] = [join(directory, 'key.pem'), join(directory, 'cert.pem')]
@@ -55,15 +67,9 @@ function certificate(): { key: string; cert: string } {
 test('a request gets its tunnel after the TLS handshake, whose unread answer would make Node.js drop it', async () => {
   const { key, cert } = certificate()
   const tlsPort = await listen(createTlsServer({ key: readFileSync(key), cert: readFileSync(cert) }))
-  const proxy = createServer().on('connect', (_, client: Socket) => {
-    client.write('HTTP/1.1 200 Connection established\r\n\r\n')
-    bridge(client, connect(tlsPort, '127.0.0.1'))
-  })
-  const before = { ...process.env }
-  process.env['https_proxy'] = `http://127.0.0.1:${await listen(proxy)}`
+  afterTest(saveEnv())
+  process.env['https_proxy'] = (await startProxy(tlsPort)).url
   const agent = proxyAgent('https://aws.test')
-  delete process.env['https_proxy']
-  Object.assign(process.env, before)
   expect(agent).toBeDefined()
   const request = get('https://aws.test', { agent, ca: readFileSync(cert) }).on('error', () => {})
   const [socket] = await once(request, 'socket')
@@ -88,13 +94,7 @@ test('the committed bundle works through a proxy, with end-to-end TLS', async ()
     bridge(socket, connect(awsPort, '127.0.0.1')),
   )
   const tlsPort = await listen(tls)
-  const tunnels = new Set<string>()
-  const proxy = createServer().on('connect', (request: IncomingMessage, client: Socket) => {
-    tunnels.add(request.url ?? '')
-    client.write('HTTP/1.1 200 Connection established\r\n\r\n')
-    bridge(client, connect(tlsPort, '127.0.0.1'))
-  })
-  const proxyPort = await listen(proxy)
+  const { url, tunnels } = await startProxy(tlsPort)
   const lines: string[] = []
   const { exitCode } = await runAction({
     file: join(dist, 'teardown/index.js'),
@@ -102,7 +102,7 @@ test('the committed bundle works through a proxy, with end-to-end TLS', async ()
     env: {
       AWS_ENDPOINT_URL: 'https://aws.test',
       AWS_REGION: world.region,
-      HTTPS_PROXY: `http://127.0.0.1:${proxyPort}`,
+      HTTPS_PROXY: url,
       NODE_EXTRA_CA_CERTS: cert,
       AWS_ACCESS_KEY_ID: world.userKey.accessKeyId,
       AWS_SECRET_ACCESS_KEY: world.userKey.secretAccessKey,
