@@ -45,11 +45,11 @@ class Kind(NamedTuple):
 
 
 class Entry(NamedTuple):
-    is_unwarned: bool
+    status: kube.Object
+    has_warning: bool
     is_ordinary: bool
     # How many objects of its kind were in the same state before it.
     repeats: int
-    status: kube.Object
 
 
 def _field(value: Any, path: str) -> Any:
@@ -134,14 +134,30 @@ def _select(statuses: Iterator[kube.Object], warned: set[tuple[str, ...]]) -> It
     for status in statuses:
         marks = [bool(status[key]) for key in ('deletedAt', 'isUnobserved', 'message')]
         conditions, phase = status['conditions'], status['phase']
-        is_warned = snapshot.target(status) in warned
+        has_warning = snapshot.target(status) in warned
         state = str(
             [marks, phase, sorted((item['type'], item['status'], item['reason']) for item in conditions)]
         )
-        if is_warned or ((conditions or phase or any(marks)) and seen[state] < MAX_ALIKE):
+        if has_warning or ((conditions or phase or any(marks)) and seen[state] < MAX_ALIKE):
             is_ordinary = not any(marks) and all(map(_is_ordinary, conditions)) and SETTLED.fullmatch(phase)
-            yield Entry(not is_warned, bool(is_ordinary), seen[state], status)
+            yield Entry(status, has_warning, bool(is_ordinary), repeats=seen[state])
             seen[state] += 1
+
+
+def _rank(entry: Entry) -> tuple[bool, bool, int, float]:
+    """Objects with warnings come first, then unusual ones, then the first in each state, then the newest."""
+    return not entry.has_warning, entry.is_ordinary, entry.repeats, -entry.status['createdAt']
+
+
+def _keep_most_notable(entries: list[Entry], faults: list[str]) -> list[kube.Object]:
+    """As many statuses as fit the limits. Leaving out a mere repeat of a state is no fault."""
+    ranked = sorted(entries, key=_rank)
+    notable = [entry for entry in ranked if entry.has_warning or not entry.is_ordinary]
+    chosen = ranked[: min(MAX_OBJECTS, len(notable) + MAX_ORDINARY)]
+    kept = snapshot.within(MAX_BYTES, (redaction.clean(entry.status) for entry in chosen))
+    if any(entry.has_warning or not entry.repeats for entry in notable[len(kept) :]):
+        faults.append(f'only {len(kept)} of {len(notable)} were read')
+    return kept
 
 
 def read(warned: set[tuple[str, ...]], limit: pages.Limit) -> tuple[list[kube.Object], list[str]]:
@@ -185,10 +201,5 @@ def read(warned: set[tuple[str, ...]], limit: pages.Limit) -> tuple[list[kube.Ob
 
     with ThreadPoolExecutor(THREADS) as pool:
         found = [entry for entries in pool.map(read_kind, kinds) for entry in entries]
-    found.sort(key=lambda entry: (entry[:3], -entry.status['createdAt']))
-    notable = sum(not (entry.is_unwarned and entry.is_ordinary) for entry in found)
-    chosen = found[: min(MAX_OBJECTS, notable + MAX_ORDINARY)]
-    kept = snapshot.within(MAX_BYTES, (redaction.clean(entry.status) for entry in chosen))
-    if any(not (entry.is_unwarned and entry.repeats) for entry in found[len(kept) : notable]):
-        faults.append(f'only {len(kept)} of {notable} were read')
+    kept = _keep_most_notable(found, faults)
     return kept, sorted(faults)
