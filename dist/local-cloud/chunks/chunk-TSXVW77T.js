@@ -1,5 +1,5 @@
 import { createRequire as __createRequire } from 'node:module'; const require = __createRequire(import.meta.url);
-import{b as v}from"./chunk-HVDW6N7X.js";import{a as S}from"./chunk-C366XMO4.js";import{A as b,c as i,m as c,p as d,t as g,x as l}from"./chunk-JSSQXIJ7.js";import{d as C}from"./chunk-XY7QUVLB.js";var D=C(S(),1);import{existsSync as w,readdirSync as R,readFileSync as E}from"node:fs";import{join as $}from"node:path";var p=`
+import{b as v}from"./chunk-HVDW6N7X.js";import{a as S}from"./chunk-C366XMO4.js";import{A as b,c as i,m as c,p as d,t as g,x as l}from"./chunk-O2TTJDDR.js";import{d as C}from"./chunk-XY7QUVLB.js";var D=C(S(),1);import{existsSync as w,readdirSync as R,readFileSync as E}from"node:fs";import{join as $}from"node:path";var p=`
 advertise-address text server
 advertise-port k3s server
 agent-token text server

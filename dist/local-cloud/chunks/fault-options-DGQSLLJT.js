@@ -1,2 +1,0 @@
-import { createRequire as __createRequire } from 'node:module'; const require = __createRequire(import.meta.url);
-import{la as a,ma as b,na as c}from"./chunk-X3C25QKB.js";import"./chunk-C366XMO4.js";import"./chunk-N2G4TYRM.js";import"./chunk-EJVAJB2K.js";import"./chunk-JSSQXIJ7.js";import"./chunk-QBENJRGB.js";import"./chunk-63HETWN6.js";import"./chunk-52CECNIN.js";import"./chunk-XY7QUVLB.js";export{a as faultSchema,b as faultSettings,c as readFaultFlags};
