@@ -6,18 +6,23 @@ import { pathToFileURL } from 'node:url'
 const TITLE = 'New releases of RKE2 need changes'
 const MARK = '<!-- rke2-action: upstream -->'
 const LINK = /\n\n\[Run\]\(.*\)\n$/
+const STABLE_HAS_MOVED =
+  '- RKE2 `stable` has moved past the default minor, or could not be looked up. The job `stable` says which.\n'
 
 /** The longest body that GitHub accepts has 65,536 characters. */
 const LONGEST = 60_000
 
 /**
  * The body of the issue, or undefined if there is nothing to do.
- * @param needs results and outputs of the jobs, as in GitHub's context `needs`: `compare`, and one for each release that runs as a cluster
+ * @param needs results and outputs of the jobs, as in GitHub's context `needs`: `compare`, `stable`, and one for each release that runs as a cluster
  */
-export function bodyOf({ compare, ...clusters }, run) {
+export function bodyOf({ compare, stable, ...clusters }, run) {
   const failed = Object.entries(clusters).filter(([, { result }]) => result !== 'success')
-  if (compare.outputs.differs !== 'true' && !failed.length) return undefined
-  const lines = failed.map(([release]) => `- RKE2 \`${release}\`: no real cluster passed its checks.\n`)
+  const lines = [
+    ...(stable.result === 'success' ? [] : [STABLE_HAS_MOVED]),
+    ...failed.map(([release]) => `- RKE2 \`${release}\`: no real cluster passed its checks.\n`),
+  ]
+  if (compare.outputs.differs !== 'true' && !lines.length) return undefined
   const text = [MARK, ...lines, compare.outputs.report.trim()].join('\n')
   const cut =
     text.length > LONGEST ? `${text.slice(0, LONGEST)}\n\nThe rest is in the summary of the run.` : text

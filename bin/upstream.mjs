@@ -1,9 +1,11 @@
 #!/usr/bin/env node
+import { parseArgs } from 'node:util'
 import { installIfRoot } from './debian-packages.mjs'
 import { loadTypeScript } from './load-typescript.mjs'
 import { ensurePackages, requireNode, root } from './set-up.mjs'
 
 const HELP = `npm run upstream -- RELEASE... [--json | --update]
+npm run upstream -- --stable
 
 Compares releases of RKE2 with what this repository knows: settings, charts and their values, images, ports, files and units. It renders
 our values for Cilium with each release's own chart.
@@ -13,33 +15,18 @@ our values for Cilium with each release's own chart.
              a directory with the files of a release, for machines without internet access
   --json     prints the differences as JSON
   --update   adds the release to the generated data in src/decisions
+  --stable   checks that RKE2's stable channel has not moved past the default minor
 
 Exit status: 0 nothing new, 1 differences, 2 a release could not be read.`
 
 requireNode()
-const args = process.argv.slice(2)
-const places = args.filter((one) => !one.startsWith('--'))
-const unknown = args.filter((one) => one.startsWith('--') && !['--json', '--update', '--help'].includes(one))
-if (!places.length || unknown.length || args.includes('--help')) {
-  if (unknown.length) console.error(`unknown option: ${unknown.join(' ')}\n`)
-  console.log(HELP)
-  process.exit(args.includes('--help') ? 0 : 2)
-}
+const { values: options, positionals: places } = readArguments()
 ensurePackages()
 
-installIfRoot({ zstd: 'zstd' })
-const [compare, releases] = await Promise.all(
-  ['bin/build/upstream/main.ts', 'bin/build/upstream/open-release.ts'].map(loadTypeScript),
-)
-
 try {
-  const done = []
-  for (const place of places) {
-    const opened = await releases.openRelease(place, (line) => console.error(line))
-    done.push(compare.compareDirectory({ ...opened, ...(args.includes('--update') && { update: root }) }))
-  }
-  print(done)
-  process.exitCode = done.some(({ findings }) => findings.length) ? 1 : 0
+  const results = options.stable ? await compareStable() : await compareReleases()
+  print(results)
+  process.exitCode = results.some(({ differs, findings }) => differs || findings?.length) ? 1 : 0
 } catch (error) {
   // Of whichever program it is: the fault of the user, or ours.
   const { name, message, hint } = error
@@ -47,10 +34,45 @@ try {
   process.exitCode = 2
 }
 
-function print(done) {
-  if (args.includes('--json')) return console.log(JSON.stringify(done, null, 2))
-  for (const { report, updated } of done) {
+function readArguments() {
+  const flag = { type: 'boolean' }
+  try {
+    const parsed = parseArgs({
+      options: { json: flag, update: flag, stable: flag, help: flag },
+      allowPositionals: true,
+    })
+    if (!parsed.values.help && (parsed.positionals.length || parsed.values.stable)) return parsed
+    process.exitCode = parsed.values.help ? 0 : 2
+  } catch (error) {
+    console.error(`${error.message}\n`)
+    process.exitCode = 2
+  }
+  console.log(HELP)
+  process.exit()
+}
+
+async function compareStable() {
+  const { checkStable } = await loadTypeScript('bin/build/upstream/check-stable.ts')
+  return [await checkStable()]
+}
+
+async function compareReleases() {
+  installIfRoot({ zstd: 'zstd' })
+  const [{ compareDirectory }, { openRelease }] = await Promise.all(
+    ['bin/build/upstream/main.ts', 'bin/build/upstream/open-release.ts'].map(loadTypeScript),
+  )
+  const results = []
+  for (const place of places) {
+    const opened = await openRelease(place, (line) => console.error(line))
+    results.push(compareDirectory({ ...opened, ...(options.update && { update: root }) }))
+  }
+  return results
+}
+
+function print(results) {
+  if (options.json) return console.log(JSON.stringify(results, null, 2))
+  for (const { report, updated } of results) {
     console.log(report)
-    if (updated.length) console.log(`Changed: ${updated.join(', ')}\n`)
+    if (updated?.length) console.log(`Changed: ${updated.join(', ')}\n`)
   }
 }

@@ -29,7 +29,7 @@ on:
         description: Agents (worker nodes). Empty for what config says or the cluster has, or else 3 (none on the runner)
         type: string
       rke2-version:
-        description: stable, latest, a minor such as v1.35, or exact. Empty for what config says or the cluster has, or else stable
+        description: stable, latest, a minor such as v1.35, or exact. Empty for what config says or the cluster has, or else the action's default
         type: string
       ttl:
         description: Lifetime from now, such as 90m or 30d. Then the machines and their disks are deleted. A cluster that has longer left keeps that. If you leave it at 4h, ttl or protect in config applies instead

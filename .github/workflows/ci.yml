@@ -84,7 +84,7 @@ jobs:
     uses: $/.github/workflows/cluster-local.yml
     with:
       cloud: local
-      rke2-version: v1.36.6+rke2r1 # fixed, so that a new release of RKE2 can't block one of ours
+      rke2-version: v1.37.4+rke2r1 # fixed, so that a new release of RKE2 can't block one of ours
       servers: 3
       conformance: smoke
       config: 'logs-of: default'

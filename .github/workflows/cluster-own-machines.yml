@@ -52,7 +52,7 @@ on:
         type: string
         default: ''
       rke2-version:
-        description: Version of RKE2 (stable, latest, a minor version such as v1.35, or an exact one such as v1.35.4+rke2r1). The default is the value in config or that of the existing cluster, or else stable.
+        description: Version of RKE2 (stable, latest, a minor version such as v1.35, or an exact one such as v1.35.4+rke2r1). The default is the value in config or that of the existing cluster, or else the latest patch of v1.37.
         type: string
         default: ''
       config:

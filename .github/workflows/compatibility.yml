@@ -1,4 +1,4 @@
-# Other systems, and today's stable RKE2. These jobs report, and no release waits for them: another project's change or outage must not block a fix.
+# Other systems, and the latest patch of the default RKE2. These jobs report, and no release waits for them: another project's change or outage must not block a fix.
 name: compatibility
 
 on:
@@ -55,7 +55,7 @@ jobs:
           unset "${!GITHUB_@}" "${!RUNNER_@}"
           bash .ci/run scripts linux machines e2e
 
-  # Today's stable RKE2, and workloads from public registries on it.
+  # The latest patch of the default RKE2, and workloads from public registries on it.
   real-cluster:
     permissions:
       contents: read

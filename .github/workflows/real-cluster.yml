@@ -19,7 +19,7 @@ on:
       rke2:
         description: stable, latest, a minor such as v1.35, or exact such as v1.35.4+rke2r1.
         type: string
-        default: stable
+        default: v1.37
       day-2:
         description: Also play a cluster's whole life, with an upgrade from the minor before this release, and run the parallel conformance tests.
         type: boolean
@@ -29,7 +29,7 @@ permissions: {}
 
 jobs:
   readme:
-    if: inputs.rke2 == '' || inputs.rke2 == 'stable' # the manual names no version
+    if: inputs.rke2 == '' || inputs.rke2 == 'v1.37' # the manual names no version
     strategy:
       fail-fast: false
       matrix:
@@ -62,7 +62,7 @@ jobs:
         run: ../bystander/container.sh start shop:pr
 
   hardened:
-    if: inputs.rke2 == '' || inputs.rke2 == 'stable'
+    if: inputs.rke2 == '' || inputs.rke2 == 'v1.37'
     runs-on: ubuntu-26.04
     timeout-minutes: 30
     permissions:
@@ -93,7 +93,7 @@ jobs:
       - run: ../check-start.sh
 
   failover:
-    if: inputs.rke2 == '' || inputs.rke2 == 'stable'
+    if: inputs.rke2 == '' || inputs.rke2 == 'v1.37'
     runs-on: ubuntu-26.04
     timeout-minutes: 30
     permissions:
@@ -138,7 +138,7 @@ jobs:
         uses: $/actions/cluster
         with:
           cloud: local
-          rke2-version: ${{ inputs.rke2 || 'stable' }}
+          rke2-version: ${{ inputs.rke2 || 'v1.37' }}
           expose: 80, 30080
       - run: test/real-cluster/check-start.sh
       - name: A pod has DNS and the internet, and an exposed port answers
@@ -176,7 +176,7 @@ jobs:
       - id: cloud
         uses: $/actions/local-cloud
         with:
-          rke2: ${{ inputs.rke2 || 'stable' }}
+          rke2: ${{ inputs.rke2 || 'v1.37' }}
       - id: cluster
         uses: $/actions/cluster
         with:
@@ -232,7 +232,7 @@ jobs:
       - uses: $/actions/cluster
         with:
           cloud: local
-          rke2-version: ${{ inputs.rke2 || 'stable' }}
+          rke2-version: ${{ inputs.rke2 || 'v1.37' }}
           agents: 2
           conformance: quick
       - if: always()
@@ -257,7 +257,7 @@ jobs:
       - id: releases
         run: test/real-cluster/resolve-releases.sh "$RKE2" >>"$GITHUB_OUTPUT"
         env:
-          RKE2: ${{ inputs.rke2 || 'stable' }}
+          RKE2: ${{ inputs.rke2 || 'v1.37' }}
       - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
         with:
           node-version: 26

@@ -42,12 +42,27 @@ jobs:
           esac >>"$GITHUB_OUTPUT"
           { echo 'report<<END OF REPORT'; cat report.md; echo 'END OF REPORT'; } >>"$GITHUB_OUTPUT"
 
+  # Fails when RKE2's stable channel has moved past the default minor.
   stable:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 10
+    permissions:
+      contents: read
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
+        with:
+          node-version: 26
+          package-manager-cache: false
+      - run: npm run --silent upstream -- --stable
+
+  default:
     permissions:
       contents: read
     uses: $/.github/workflows/real-cluster.yml
     with:
-      rke2: stable
       day-2: true
 
   latest:
@@ -65,7 +80,7 @@ jobs:
       rke2: v1.33
 
   issue:
-    needs: [compare, oldest, stable, latest]
+    needs: [compare, stable, oldest, default, latest]
     if: ${{ !cancelled() && needs.compare.result == 'success' }} # otherwise nothing is known
     runs-on: ubuntu-24.04
     timeout-minutes: 5

@@ -1,3 +1,4 @@
+import { DEFAULT_MINOR } from '../../src/decisions/rke2/default-minor.ts'
 import { RESTART_SECONDS, WRITE_GAP_SECONDS } from '../../src/features/drills/traffic-inputs.ts'
 import type { WorkflowInput, WorkflowInputs } from './workflow-yml.ts'
 
@@ -84,7 +85,9 @@ const verification = {
 
 /** For the workflows that run the six actions. */
 const start = {
-  'rke2-version': optional(`Version of RKE2 (${VERSIONS}). The default is ${asConfigured('stable')}`),
+  'rke2-version': optional(
+    `Version of RKE2 (${VERSIONS}). The default is ${asConfigured(`the latest patch of ${DEFAULT_MINOR}`)}`,
+  ),
   config: optional(`More settings, ${YAML_OR_FILE}. The other inputs override them.`),
   ...verification,
   run: optional(`Bash command to run after the verification and before the teardown. ${IN_CHECKOUT}`),

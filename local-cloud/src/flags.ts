@@ -1,5 +1,6 @@
 import { parseArgs } from 'node:util'
 import * as z from 'zod'
+import { DEFAULT_MINOR } from '../../src/decisions/rke2/default-minor.ts'
 import { UserError } from '../../src/runtime/errors.ts'
 import { TOPOLOGIES } from './host/tools/ensure-tools.ts'
 import { BUILT } from './host/tools/kubernetes/build-binaries.ts'
@@ -17,8 +18,8 @@ export const HELP = `The local cloud: AWS's APIs on loopback, with real sandboxe
       --speed            divides AWS's waiting times by this factor, default 20
       --region           default eu-west-1
       --state            parent of the state directory, default $XDG_RUNTIME_DIR or /tmp
-      --rke2             run a real RKE2, whose clusters run workloads, instead of the simulated one: today's stable
-                         release, or a version (v1.35.4+rke2r1) or channel (latest, v1.35), downloaded once, about 1.2 GB; a directory with
+      --rke2             run a real RKE2, whose clusters run workloads, instead of the simulated one: the latest patch of
+                         ${DEFAULT_MINOR}, or a version (v1.35.4+rke2r1) or channel (stable, v1.35), downloaded once, about 1.2 GB; a directory with
                          <version>/{rke2.linux-amd64.tar.gz, rke2-images-{core,cilium}.linux-amd64.tar.zst, sha256sum-amd64.txt};
                          or the URL of one release. Needs root, and 1.6 GiB of memory per server. With
                          rke2-images-cilium.linux-amd64.txt instead of Cilium's images, Cilium is simulated
@@ -41,7 +42,7 @@ export const HELP = `The local cloud: AWS's APIs on loopback, with real sandboxe
       --control-plane    upstream: unmodified kube-apiserver, kube-controller-manager and kube-scheduler, downloaded if missing;
                          light: the local cloud's own engine; auto (default): upstream if it is in the cache or on PATH
       --kubernetes       directory with these three programs
-      --rke2-version     the version or channel whose programs are downloaded, default stable
+      --rke2-version     the version or channel whose programs are downloaded, default ${DEFAULT_MINOR}
       --iam-policy       IAM policy for the announced access key, such as policies/deploy.json; default: everything is allowed
       --account          new: apply AWS's restrictions for new accounts on the free plan, on load balancers, most instance types,
                          and the first launches; default established
@@ -85,7 +86,7 @@ const Flags = z.object({
   'stop-with-stdin': z.boolean().default(false),
   'control-plane': controlPlaneChoice.default('auto'),
   kubernetes: z.string().optional(),
-  'rke2-version': z.string().default('stable'),
+  'rke2-version': z.string().default(DEFAULT_MINOR),
   fault: z.array(z.string()).default([]),
   faults: z.string().optional(),
   'iam-policy': z.string().optional(),
@@ -109,7 +110,9 @@ export function readFlags(args: string[]): Flags {
   const text = { type: 'string' } as const
   try {
     const { values } = parseArgs({
-      args: args.map((arg, at) => (arg === '--rke2' && isBare(args[at + 1]) ? '--rke2=stable' : arg)),
+      args: args.map((arg, at) =>
+        arg === '--rke2' && isBare(args[at + 1]) ? `--rke2=${DEFAULT_MINOR}` : arg,
+      ),
       options: {
         port: text,
         speed: text,

@@ -8,7 +8,7 @@ import { messageOf } from '../../src/runtime/errors.ts'
 import type { PublishedPorts } from './host/access/publish-ports.ts'
 import type { HostRoutes } from './host/access/routes.ts'
 import { ENDPOINTS_FILE } from './host/launcher/balancer-relays.ts'
-import { type Releases, releaseOf } from './host/releases/known-releases.ts'
+import { type Releases, redirectOf } from './host/releases/known-releases.ts'
 import type { Cloud } from './machines/create-hypervisor.ts'
 import { isOnSite, siteMachine } from './machines/site.ts'
 import { faultSchema } from './simulated-aws/fault-options.ts'
@@ -123,7 +123,7 @@ export function createHostApi({
   return async (request: IncomingMessage, response: ServerResponse): Promise<void> => {
     const path = (request.url ?? '/').split('?')[0] ?? '/'
     const channel = path.match(/^\/v1-release\/channels\/([^/]+)$/)?.[1]
-    if (channel !== undefined) return redirectToRelease(releaseOf(channel, releases), response)
+    if (channel !== undefined) return redirectToRelease(redirectOf(channel, releases), response)
     if (!path.startsWith('/_local-cloud/')) return aws(request, response)
     const route = routes[`${request.method} ${path}`]
     if (!route) return answer(response, 404, { error: `no such route: ${request.method} ${path}` })

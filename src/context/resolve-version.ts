@@ -1,7 +1,9 @@
+import { DEFAULT_MINOR } from '../decisions/rke2/default-minor.ts'
 import type { ClusterSpec } from '../decisions/settings/spec.ts'
 import { isPrivateHost } from '../decisions/values/private-host.ts'
 import {
   artifactsUrl,
+  excludes,
   parseVersion,
   plainHttpWarning,
   RELEASES,
@@ -21,7 +23,7 @@ const MIRROR_TIMEOUT_MS = 5_000
 type VersionOptions = Pick<ClusterSpec, 'rke2Version' | 'channelUrl' | 'artifactUrl'>
 
 /**
- * The exact version of `rke2-version`: a channel is resolved to its current release.
+ * The exact version of `rke2-version`, or of the default: a channel is resolved to its current release.
  * @throws UserError when the channel or the version does not exist, or the lookup fails
  */
 export async function resolveVersion(
@@ -30,12 +32,16 @@ export async function resolveVersion(
   signal?: AbortSignal,
 ): Promise<string> {
   const retry = { log: log.info, signal }
-  const parsed = parseVersion(options.rke2Version)
+  const requested = options.rke2Version ?? DEFAULT_MINOR
+  const parsed = parseVersion(requested)
   const version =
     'exact' in parsed
       ? parsed.exact
       : await askChannel(`${options.channelUrl}/${parsed.channel}`, parsed.channel, retry)
-  if (options.artifactUrl !== RELEASES) await checkMirror(options, version, log)
+  // The local cloud answers for the default with whichever release it has, which won't do for a minor that the user has named.
+  if (options.rke2Version && excludes(requested, version))
+    throw missingChannel(requested, `${options.channelUrl} has only ${version}`)
+  if (options.artifactUrl !== RELEASES) await checkMirror(options.artifactUrl, { requested, version }, log)
   else if ('exact' in parsed) await assertReleased(version, retry)
   return version
 }
@@ -64,11 +70,7 @@ async function askChannel(url: string, channel: string, retry: RetryOptions): Pr
 
 async function followChannel(url: string, channel: string, retry: RetryOptions): Promise<string> {
   const { status, location } = await lookUp(url, 'GET', WITHOUT_CHANNEL, retry)
-  if (status === 404 && !ALWAYS_THERE.includes(channel))
-    throw new UserError(`rke2-version: there is no channel ${channel} (${url} returned 404)`, {
-      code: 'channel-missing',
-      hint: 'Choose stable, latest, a released minor version (such as v1.35), or an exact version.',
-    })
+  if (status === 404 && !ALWAYS_THERE.includes(channel)) throw missingChannel(channel, `${url} returned 404`)
   const version = versionInRedirect(location)
   if (version) return version
   throw new UserError(`rke2-version: ${url} returned ${status}, without a redirect to a release of RKE2`, {
@@ -76,6 +78,12 @@ async function followChannel(url: string, channel: string, retry: RetryOptions):
     hint: WITHOUT_CHANNEL,
   })
 }
+
+const missingChannel = (channel: string, evidence: string) =>
+  new UserError(`rke2-version: there is no channel ${channel} (${evidence})`, {
+    code: 'channel-missing',
+    hint: 'Choose stable, latest, a released minor version (such as v1.35), or an exact version.',
+  })
 
 async function assertReleased(version: string, retry: RetryOptions): Promise<void> {
   const url = `${RELEASES}/${encodeURIComponent(version)}/sha256sum-amd64.txt`
@@ -94,8 +102,8 @@ async function assertReleased(version: string, retry: RetryOptions): Promise<voi
 
 /** Checks that the user's mirror has a version. Only 404 fails the run, so there is no retry: if the mirror stays down, the nodes find out. */
 async function checkMirror(
-  { rke2Version, artifactUrl }: VersionOptions,
-  version: string,
+  artifactUrl: string,
+  { requested, version }: { requested: string; version: string },
   log: Log,
 ): Promise<void> {
   const warning = plainHttpWarning(artifactUrl)
@@ -107,7 +115,7 @@ async function checkMirror(
   // A mirror may hold one architecture only.
   const answers = await Promise.allSettled([fetchChecksums('amd64'), fetchChecksums('arm64')])
   const absent = answers.filter((answer) => answer.status === 'fulfilled' && answer.value.status === 404)
-  if (absent.length === answers.length) throw notInMirror(rke2Version, version, artifactUrl)
+  if (absent.length === answers.length) throw notInMirror(requested, version, artifactUrl)
   const [unreached] = answers.flatMap((answer) => (answer.status === 'rejected' ? [answer.reason] : []))
   if (unreached && isMistake(unreached, new URL(artifactUrl).hostname))
     log.warning(

@@ -35,7 +35,7 @@ const serversOf = async ({ nodes }: Context) => (await nodes()).servers
 const HAS_VALUE: Readonly<Record<string, HasValue>> = {
   'rke2-version': async (context) =>
     (await serversOf(await withRunningVersions(context))).some(
-      ({ rke2Version }) => !excludes(context.spec.rke2Version, rke2Version),
+      ({ rke2Version }) => !excludes(context.spec.rke2Version ?? rke2Version, rke2Version),
     ),
   protect: async (context) =>
     context.spec.protect === (await serversOf(context)).some(({ expiresAt }) => expiresAt === NEVER),

@@ -3,7 +3,8 @@ import type { AddressInfo } from 'node:net'
 import { afterEach, expect, test } from '@jest/globals'
 import { MIRROR_NAME } from '../../local-cloud/src/machines/mirror.ts'
 import { resolveVersion } from '../../src/context/resolve-version.ts'
-import { plainHttpWarning } from '../../src/decisions/values/version.ts'
+import { DEFAULT_MINOR } from '../../src/decisions/rke2/default-minor.ts'
+import { plainHttpWarning, RELEASES } from '../../src/decisions/values/version.ts'
 import { createLog, formatEntry } from '../../src/runtime/log.ts'
 import { always, flakyServer, OUTAGE } from '../flaky-server.ts'
 import { recordPauses } from '../record-pauses.ts'
@@ -26,7 +27,7 @@ async function serve(answers: Record<string, [status: number, location?: string]
 }
 
 /** The version, or the error, and the log. */
-async function resolve(options: { rke2Version: string; artifactUrl: string; channelUrl?: string }) {
+async function resolve(options: { rke2Version?: string; artifactUrl: string; channelUrl?: string }) {
   const lines: string[] = []
   const log = createLog({ write: (entry) => lines.push(formatEntry(entry)), mask: () => {} }, () => 0)
   const answer = await resolveVersion({ channelUrl: 'http://127.0.0.1:9', ...options }, log).catch(
@@ -50,6 +51,24 @@ test.each(['amd64', 'arm64'])('a mirror that holds the version for %s is taken',
     answer: EXACT,
     lines: [],
   })
+})
+
+test('without a version, the default minor is resolved, wherever stable is', async () => {
+  const patch = `${DEFAULT_MINOR}.9+rke2r1`
+  const channelUrl = await serve({
+    'GET /stable': [302, '/tag/v1.99.0+rke2r1'],
+    [`GET /${DEFAULT_MINOR}`]: [302, `/tag/${patch}`],
+  })
+  expect((await resolve({ channelUrl, artifactUrl: RELEASES })).answer).toBe(patch)
+})
+
+test('a local cloud’s other minor serves as the default, but not as a minor that was named', async () => {
+  const channelUrl = await serve({ [`GET /${DEFAULT_MINOR}`]: [302, `/tag/${EXACT}`] })
+  const sources = { channelUrl, artifactUrl: RELEASES }
+  expect((await resolve(sources)).answer).toBe(EXACT)
+  expect((await resolve({ ...sources, rke2Version: DEFAULT_MINOR })).answer).toMatchObject(
+    errorWith('channel-missing', /has only v1\.35\.4/),
+  )
 })
 
 test('a version that the mirror doesn’t have is rejected before anything is created', async () => {

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { parse, parseAllDocuments } from 'yaml'
 import * as z from 'zod'
-import { STABLE } from '../../local-cloud/src/host/releases/known-releases.ts'
+import { DEFAULT_RELEASE } from '../../local-cloud/src/host/releases/known-releases.ts'
 import { faultSettings } from '../../local-cloud/src/simulated-aws/fault-options.ts'
 import {
   assertCiliumStarts,
@@ -56,7 +56,7 @@ export function yamlFaults(text: string): string[] {
 
 /** What keeps a new cluster with these settings from being created. Without `rke2-version` it gets today's default. */
 function clusterFaults(text: string): string[] {
-  const given = /^rke2-version:/m.test(text) ? {} : { 'rke2-version': STABLE }
+  const given = /^rke2-version:/m.test(text) ? {} : { 'rke2-version': DEFAULT_RELEASE }
   const parsed = clusterSpec({ 'cluster-name': 'x', ...given }, text)
   if ('faults' in parsed) return parsed.faults.map(({ input, message }) => `${input}: ${message}`)
   const { spec } = parsed

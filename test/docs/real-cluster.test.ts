@@ -30,7 +30,7 @@ test.each(Object.entries(jobs))('%s uses only actions, inputs, outputs and files
 test('each week a cluster goes through its whole life, with an upgrade', () => {
   const weekly = '.github/workflows/upstream.yml'
   expect(textOf(weekly)).toMatch(/cron: '\d+ \d+ \* \* \d'/)
-  expect(workflowOf(weekly).jobs['stable']?.with).toMatchObject({ 'day-2': true })
+  expect(workflowOf(weekly).jobs['default']?.with).toMatchObject({ 'day-2': true })
   expect(callInputsOf(FILE)).toHaveProperty('day-2')
   expect(jobs['day-2']?.steps.at(-1)?.run).toMatch(/^npm run bench -- life --rke2 .* --upgrade-from /)
 })

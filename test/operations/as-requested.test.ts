@@ -8,13 +8,15 @@ const SIX = 'provision-nodes+bootstrap-first-server+join-servers+join-agents+ins
 const manifest = (name: string) => `'{apiVersion: v1, kind: Namespace, metadata: {name: ${name}}}'`
 
 describe('rke2-version on a running cluster', () => {
+  const OLDER = `${ONE} --rke2-version v1.35`
+
   test.each([
     ['up', 'v1.36', 'upgrade shop --rke2-version v1.36'],
     ['up', 'v1.35.99', 'upgrade shop --rke2-version v1.35.99+rke2r1'],
     ['up', 'v1.34', 'can’t be downgraded'],
     ['uses provision-nodes', 'v1.36', 'leave out rke2-version'],
   ])('%s refuses %s, and neither extends nor deletes the cluster', async (command, version, advice) => {
-    const { refused } = await running()
+    const { refused } = await running(OLDER)
     const line = `${command} shop --rke2-version ${version} --ttl 30d --teardown always`
     await refused(line, 'version-mismatch', 'runs RKE2 v1.35', advice)
   })
@@ -22,7 +24,7 @@ describe('rke2-version on a running cluster', () => {
   test.each(['--rke2-version v1.35', '--rke2-version latest', ''])(
     'a repair accepts "%s"',
     async (option) => {
-      const { ok, lose, machines } = await running()
+      const { ok, lose, machines } = await running(OLDER)
       const [{ version }] = machines()
       await lose('shop-agent-1')
       await ok(`up shop ${option} --checks api`)
@@ -31,7 +33,7 @@ describe('rke2-version on a running cluster', () => {
   )
 
   test('is refused while an agent is behind, and accepted after the upgrade', async () => {
-    const { account, machines, ok, refused } = await running()
+    const { account, machines, ok, refused } = await running(OLDER)
     await ok('upgrade shop --rke2-version v1.36 --checks api')
     await ok('up shop --rke2-version v1.36 --checks api')
     const groups = [
@@ -48,7 +50,7 @@ describe('rke2-version on a running cluster', () => {
   })
 
   test('is an obstacle in a plan, which shows the upgrade', async () => {
-    const { outputs, text } = await (await running()).ok('plan shop --rke2-version v1.36 --json')
+    const { outputs, text } = await (await running(OLDER)).ok('plan shop --rke2-version v1.36 --json')
     expect(JSON.parse(outputs.obstacles)).toEqual([expect.stringContaining('not v1.36')])
     expect(text).toContain('Plan for upgrade')
   })

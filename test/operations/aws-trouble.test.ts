@@ -98,12 +98,12 @@ test('EC2 without capacity for the stopped server is no fault of the cluster', a
 test.each([
   ['verify shop', /^SendCommand/],
   ['verify shop --checks conformance --conformance quick', /check-conformance-start/],
-  ['upgrade shop --rke2-version latest --checks api', /drain-node/],
+  ['upgrade shop --rke2-version v1.36 --checks api', /drain-node/],
   ["upgrade shop --rke2-config 'kubelet-arg: [v=3]' --checks api", /upgrade-rke2/],
   ['scale shop --agents 2', /join-agent/],
   ['recover shop --confirm shop', /^SendCommand/],
 ])('%s names the expired credentials, and blames nothing else', async (line, call) => {
-  const played = await running(THREE)
+  const played = await running(`${THREE} --rke2-version v1.35`)
   failAfter(played, call, 'expired')
 
   const { text, exitCode } = await played.run(line)
@@ -116,12 +116,12 @@ test.each([
 test.each([
   [DRILL, /^StopInstances/, 'shop could not be verified: lose-one-server'],
   [
-    'upgrade shop --rke2-version latest --checks api',
+    'upgrade shop --rke2-version v1.36 --checks api',
     /drain-node/,
     '4 of 4 nodes, but could not be verified: upgrade',
   ],
 ])('%s names an outage that has outlasted the test requests', async (line, call, headline) => {
-  const played = await running(THREE)
+  const played = await running(`${THREE} --rke2-version v1.35`)
   failAfter(played, call, 'outage', 180)
   // A node ends the requests if it hears nothing from the run for long.
   const endedAt = played.time.now() + 60_000

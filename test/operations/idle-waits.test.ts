@@ -13,7 +13,9 @@ test('at AWS’s pace, nothing waits for the load balancer without need, and no 
   const { ok, slowDown, watchTargets } = await largeAccount()
   slowDown()
 
-  const up = await ok('up shop --servers 3 --agents 1 --ttl 1d --checks api,balancer,pods')
+  const up = await ok(
+    'up shop --servers 3 --agents 1 --ttl 1d --rke2-version v1.35 --checks api,balancer,pods',
+  )
   const healthyAt = up.calls.lastIndexOf('DescribeTargetHealth')
   const afterwards = up.calls.slice(healthyAt).filter((call) => call.startsWith('SendCommand'))
   expect(afterwards).toEqual(['SendCommand check-balancer'])

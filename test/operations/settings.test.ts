@@ -79,7 +79,7 @@ test.each(['upgrade shop --restart', 'scale shop --agents 2', 'backup shop --on-
 )
 
 test('plan has the steps of the dry runs of scale and upgrade, and changes nothing', async () => {
-  const { ok, machines } = await running('--servers 1 --agents 2')
+  const { ok, machines } = await running('--servers 1 --agents 2 --rke2-version v1.35')
   const before = machines()
   const { text } = await ok('plan shop --agents 1 --rke2-version v1.36')
   for (const line of ['scale shop --agents 1', 'upgrade shop --rke2-version v1.36']) {

@@ -10,7 +10,7 @@ const UP = 'up shop --servers 3 --agents 1 --checks api --ttl 1d'
 /** Each command, and what runs before it. */
 export const COMMANDS = {
   up: [UP],
-  upgrade: [UP, 'upgrade shop --rke2-version latest --checks api'],
+  upgrade: [`${UP} --rke2-version v1.35`, 'upgrade shop --rke2-version v1.36 --checks api'],
   scale: [UP, 'scale shop --servers 5 --agents 2'],
   down: [UP, 'down shop'],
 } as const

@@ -32,7 +32,7 @@ test.each([
     tried.push(line.split(' ')[0])
     return site.refused(line, ...expected)
   }
-  await ok(`up site ${options} --ttl 2d`)
+  await ok(`up site ${options} --ttl 2d --rke2-version v1.35`)
   await refused('plan site', 'plan-unsupported')
   await ok(`verify site --report-path ${directory}/report.json`)
   await ok(`report ${directory}/report.json`)

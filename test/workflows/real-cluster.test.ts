@@ -5,6 +5,7 @@ import { join } from 'node:path'
 import { afterAll, describe, expect, test } from '@jest/globals'
 import { parse, stringify } from 'yaml'
 import { notPreinstalled } from '../../local-cloud/src/host/preinstall/release-disk.ts'
+import { DEFAULT_MINOR } from '../../src/decisions/rke2/default-minor.ts'
 import { runWorkflow } from './act.ts'
 import { makeCaller, OURS, OURS_REF, root, writeWorkflow } from './repositories.ts'
 import { actionOf, REUSABLE, type Step, textOf, workflowOf } from './workflow-files.ts'
@@ -53,7 +54,7 @@ test('it runs on both versions of Ubuntu, and on arm64', () => {
 test('without a version, every job runs the release that users get', () => {
   const defaults = [...textOf(FILE).matchAll(/inputs\.rke2 \|\| '(.*?)'/g)].map(([, version]) => version)
   const { rke2 } = parse(textOf(FILE)).on.workflow_dispatch.inputs
-  expect([...new Set([...defaults, rke2.default])]).toEqual(['stable'])
+  expect([...new Set([...defaults, rke2.default])]).toEqual([DEFAULT_MINOR])
 })
 
 test('a private repository skips the jobs with more than three servers', () => {

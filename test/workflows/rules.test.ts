@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process'
 import { describe, expect, test } from '@jest/globals'
 import { parse } from 'yaml'
 import * as z from 'zod'
-import { STABLE } from '../../local-cloud/src/host/releases/known-releases.ts'
+import { DEFAULT_RELEASE } from '../../local-cloud/src/host/releases/known-releases.ts'
 import { examples } from '../docs/examples.ts'
 import { OURS, OURS_REF } from './repositories.ts'
 import { SIX } from './six-steps.ts'
@@ -185,7 +185,7 @@ describe('this repository on GitHub', () => {
   test('a release waits only for the tests, the image and one cluster of a fixed version', () => {
     const { jobs: awaited } = workflowOf(ownPath(workflowOf(`${REUSABLE}/release.yml`).jobs['gate']?.uses))
     expect(Object.keys(awaited)).toEqual(['gate', 'image', 'chain'])
-    expect(awaited['chain']?.with['rke2-version']).toBe(STABLE)
+    expect(awaited['chain']?.with['rke2-version']).toBe(DEFAULT_RELEASE)
   })
 
   test('a release waits for the six actions on three real servers, with conformance and a command', () => {

@@ -40,9 +40,10 @@ async function findVersion(context: Context, { servers, agents }: ClusterNodes):
   const known = nodes.find((node) => node.rke2Version)?.rke2Version
   if (known === undefined) return resolveVersion(spec, log, context.signal)
   const asked = spec.rke2Version
+  if (asked === undefined) return known
   const isChannel = !asked.startsWith('v')
   // Only the channel's server knows whether stable or latest has moved on, so this is logged either way.
-  if (changes?.progress === 'started' && 'rke2-version' in changes.chosen && isChannel)
+  if (changes?.progress === 'started' && isChannel)
     log.info(
       `${spec.clusterName} stays on RKE2 ${known}, because rke2-version ${asked} only selects the version of a new cluster. To upgrade, run ${step('upgrade', { 'rke2-version': asked })}`,
     )
@@ -54,7 +55,7 @@ async function findVersion(context: Context, { servers, agents }: ClusterNodes):
 export async function findVersionConflict(context: Context): Promise<UserError | undefined> {
   const { changes, copy, spec } = context
   const asked = spec.rke2Version
-  if (copy || !asked.startsWith('v')) return undefined
+  if (copy || !asked?.startsWith('v')) return undefined
   const nodes = await context.nodes()
   const launched = nodes.servers.flatMap(({ rke2Version }) => rke2Version || [])
   if (changes?.progress !== 'started') {

@@ -4,7 +4,7 @@ export const CHARTS: Readonly<Record<number, string>> = {
   17: '1.17.600',
   18: '1.18.601',
   19: '1.19.601',
-  20: '1.20.102',
+  20: '1.20.505',
 }
 export const OLDEST_MINOR = 17
 export const NEWEST_MINOR = 20

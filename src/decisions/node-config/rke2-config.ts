@@ -58,7 +58,7 @@ export function serverConfig(
  */
 function withoutSecurityResponder(
   config: Rke2Settings,
-  { manifests, rke2Version }: Pick<ServerSettings, 'manifests' | 'rke2Version'>,
+  { manifests, rke2Version = '' }: Pick<ServerSettings, 'manifests' | 'rke2Version'>,
 ): Rke2Settings {
   const { minor = 0 } = numbersOf(rke2Version)
   if (minor < (CHART_SINCE[RESPONDER] ?? 0)) return config

@@ -7,6 +7,7 @@ agent-token-file text server
 airgap-extra-registry list both
 alsologtostderr flag both
 apiserver-bind-address k3s server
+apiserver-lb-policy text both 33.none,34.none,35.12,36.8,37.4
 apiserver-port k3s server
 audit-policy-file text both
 bind-address text both
@@ -78,6 +79,7 @@ etcd-snapshot-compress flag server
 etcd-snapshot-dir text server
 etcd-snapshot-name text server
 etcd-snapshot-reconcile-interval duration server
+etcd-snapshot-restrictions list server 33.none,34.13,35.10,36.6,37.2
 etcd-snapshot-retention number server
 etcd-snapshot-schedule-cron text server
 flannel-backend k3s server

@@ -12,9 +12,9 @@ export type KnownReleases = Readonly<Record<number, KnownMinor>>
 export const KNOWN_RELEASES: KnownReleases = {
   33: { newest: 13, cilium: { 17: 0, 18: 4, 19: 8 } },
   34: { newest: 13, cilium: { 18: 0, 19: 4, 20: 12 } },
-  35: { newest: 10, cilium: { 18: 0, 19: 1, 20: 9 } },
-  36: { newest: 6, cilium: { 19: 0, 20: 5 } },
-  37: { newest: 2, cilium: { 20: 0 } },
+  35: { newest: 12, cilium: { 18: 0, 19: 1, 20: 9 } },
+  36: { newest: 8, cilium: { 19: 0, 20: 5 } },
+  37: { newest: 4, cilium: { 20: 0 } },
 }
 
 const minors = Object.keys(KNOWN_RELEASES).map(Number)

@@ -1,4 +1,5 @@
 import { ciliumScalar, valuesText } from '../cilium/cilium-values.ts'
+import { DEFAULT_MINOR } from '../rke2/default-minor.ts'
 import { registriesInput, registriesScalar } from '../rke2/registries.ts'
 import { rke2ConfigFile, rke2Scalar } from '../rke2/rke2-config-file.ts'
 import { choice, flag, httpUrl, labels, taints } from '../values/values.ts'
@@ -23,9 +24,9 @@ function hasCisProfile(stored: Readonly<Record<string, unknown>>): boolean {
 /** RKE2 and Cilium. */
 export const rke2Settings = {
   'rke2-version': {
-    schema: versionInput.prefault('stable'),
-    description:
-      'RKE2 version: `stable`, `latest`, a minor version (v1.35), or an exact one (v1.35.4+rke2r1). v1.35.4 means v1.35.4+rke2r1. An existing cluster must already run a minor or exact version.',
+    // The default is applied when the version of a new cluster is resolved. Here it would look like an order to existing clusters.
+    schema: versionInput.optional(),
+    description: `RKE2 version: \`stable\`, \`latest\`, a minor version (v1.35), or an exact one (v1.35.4+rke2r1). v1.35.4 means v1.35.4+rke2r1. An existing cluster must already run a minor or exact version. Default: the version of the existing cluster, otherwise the latest patch of ${DEFAULT_MINOR}.`,
     onChange: 'not-kept',
     actions: ['provision-nodes', 'bake-image', 'local'],
     shortHelp: 3,

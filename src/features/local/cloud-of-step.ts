@@ -3,6 +3,7 @@ import * as z from 'zod'
 import { assertLinux, DISK_BASE, readHostSettings, startFlags } from '../../../local-cloud/client.ts'
 import { runPhase } from '../../context/phase.ts'
 import { readRequest } from '../../context/read-spec.ts'
+import { DEFAULT_MINOR } from '../../decisions/rke2/default-minor.ts'
 import { cloudInput } from '../../decisions/settings/cloud-input.ts'
 import type { SelectedCluster } from '../../entry/actions/job-cluster.ts'
 import { useAccount } from '../../platform/aws/account.ts'
@@ -99,7 +100,7 @@ export async function startJobCloud<Inputs extends Parsed>(
   for (const warning of unreachableMirrors(spec)) io.log.warning(warning)
   const chosen = (input: 'channel-url' | 'artifact-url') => requested.chosen[input] as string | undefined
   const sources = { 'channel-url': chosen('channel-url'), 'artifact-url': chosen('artifact-url') }
-  const { awsRegion: region, rke2Version: rke2 } = spec
+  const { awsRegion: region, rke2Version: rke2 = DEFAULT_MINOR } = spec
   const planned = await (await import('./plan-local-cloud.ts')).planLocalCloud(spec, io.signal)
   io.log.scoped('local-cloud').info(`preparing RKE2 ${rke2} on this runner`)
   const before = { startedAt: io.clock.now(), host: readHostSettings() }

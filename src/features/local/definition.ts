@@ -1,6 +1,7 @@
 import { dirname, join } from 'node:path'
 import * as z from 'zod'
 import { controlPlaneChoice, environmentOf, type Ready, startFlags } from '../../../local-cloud/client.ts'
+import { DEFAULT_MINOR } from '../../decisions/rke2/default-minor.ts'
 import { choice } from '../../decisions/values/values.ts'
 import { defineOperation } from '../../entry/define-operation.ts'
 import { jobFiles, states } from '../../platform/github/job-files.ts'
@@ -9,7 +10,7 @@ import type { ActionIo } from '../../runtime/define-action.ts'
 import { UserError } from '../../runtime/errors.ts'
 import { startDetachedCloud } from './detached-cloud.ts'
 
-const REAL_CLUSTER = 'rke2: stable'
+const REAL_CLUSTER = `rke2: ${DEFAULT_MINOR}`
 
 export const localCloud = defineOperation({
   id: 'local-cloud',

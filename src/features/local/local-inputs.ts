@@ -1,5 +1,6 @@
 import * as z from 'zod'
 import { verifyInputs } from '../../actions/verify-ha/verify-inputs.ts'
+import { DEFAULT_MINOR } from '../../decisions/rke2/default-minor.ts'
 import { inputs, inputsFor } from '../../decisions/settings/inputs.ts'
 import { count, flag } from '../../decisions/values/values.ts'
 import { localCloud } from './definition.ts'
@@ -36,10 +37,9 @@ export const localInputs = {
   ...localClusterInputs,
   ...localCloud.inputs.shape,
   rke2: localCloud.inputs.shape.rke2.meta({
-    bare: 'stable',
+    bare: DEFAULT_MINOR,
     valueName: 'VERSION',
-    description:
-      'Run real RKE2, so that kubectl create, helm install, Services and volumes work. Without a value, the stable release is downloaded once (1.2 GB). Or set a channel (v1.35), a version (v1.35.4+rke2r1), a release URL, or a directory with the tarball, images and checksums in <version>/. Requires sudo, and 1.6 GiB of memory per server and 0.7 GiB per agent.',
+    description: `Run real RKE2, so that kubectl create, helm install, Services and volumes work. Without a value, the latest patch of ${DEFAULT_MINOR} is downloaded once (1.2 GB). Or set a channel (v1.35), a version (v1.35.4+rke2r1), a release URL, or a directory with the tarball, images and checksums in <version>/. Requires sudo, and 1.6 GiB of memory per server and 0.7 GiB per agent.`,
   }),
   topology: localCloud.inputs.shape.topology.describe(
     'The setup to simulate. cloud: EC2 instances behind a network load balancer. datacenter: machines outside EC2, behind real nginx and keepalived. edge: one server and two agents outside EC2, connected by Tailscale.',

@@ -74,7 +74,7 @@ interface PlannedSteps {
 /** The steps of each command that has something to do for these settings. @param context the context of `up` */
 async function planSteps(opened: Context, context: Context, { chosen }: Requested): Promise<PlannedSteps[]> {
   if (!(await context.nodes()).servers.length) return []
-  const version = 'rke2-version' in chosen ? context.spec.rke2Version : undefined
+  const version = context.spec.rke2Version
   const stepsOf = async (name: 'scale' | 'upgrade') => {
     const planner = name === 'scale' ? scalePlanner : upgradePlanner
     const names = Object.keys(inputsFor('on-cluster', name))

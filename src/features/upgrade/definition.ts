@@ -18,12 +18,9 @@ export const upgrade = defineOperation({
   inputs: inputsOf(
     {
       ...inputsFor('on-cluster', 'upgrade'),
-      'rke2-version': inputs['rke2-version']
-        .unwrap()
-        .optional()
-        .describe(
-          'Target version: stable, latest, a minor version (v1.36), or an exact one. Default: the newest version on any server, which resumes an interrupted upgrade.',
-        ),
+      'rke2-version': inputs['rke2-version'].describe(
+        'Target version: stable, latest, a minor version (v1.36), or an exact one. Default: the newest version on any server, which resumes an interrupted upgrade.',
+      ),
       run: z
         .string()
         .optional()

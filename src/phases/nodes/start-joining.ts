@@ -56,10 +56,9 @@ export async function startServers(
   servers: readonly ClusterNode[],
   { through, caHash }: JoinTarget,
 ): Promise<void> {
-  const { spec } = context
   const script = joinServer({
     nodes: servers,
-    config: await serverConfigText(context, servers[0]?.rke2Version ?? spec.rke2Version),
+    config: await serverConfigText(context, servers[0]?.rke2Version ?? ''),
     ...(await secretParameters(context, 'server')),
     through,
     caHash,

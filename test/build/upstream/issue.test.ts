@@ -28,6 +28,11 @@ test('a cluster that failed is in the issue, also without a difference', () => {
   expect(requestFor([ours], failed)).toEqual({ method: 'PATCH', path: '/7', send: { body: failed } })
 })
 
+test('a stable channel that has moved past the default is in the issue', () => {
+  const needs = { ...ended('success', 'false'), stable: { result: 'failure', outputs: {} } }
+  expect(bodyOf(needs, `${RUN}/2`)).toContain('`stable` has moved past the default minor')
+})
+
 test('issues and pull requests of others stay as they are', () => {
   const others = [
     { number: 1, body: null },
@@ -38,6 +43,6 @@ test('issues and pull requests of others stay as they are', () => {
 })
 
 test('a body that GitHub would refuse as too long is cut', () => {
-  const needs = { compare: { outputs: { differs: 'true', report: 'x'.repeat(70_000) } } }
+  const needs = { ...ended('success'), compare: { outputs: { differs: 'true', report: 'x'.repeat(70_000) } } }
   expect(bodyOf(needs, RUN).length).toBeLessThan(65_536)
 })

@@ -1,4 +1,5 @@
 import { expect, test } from '@jest/globals'
+import { DEFAULT_MINOR } from '../../../src/decisions/rke2/default-minor.ts'
 import { parseCommandLine } from '../../../src/entry/cli/command-line.ts'
 import { commands } from '../../../src/entry/cli/commands.ts'
 import { optionsOf } from '../../../src/entry/cli/options.ts'
@@ -24,9 +25,9 @@ test('a switch takes true and false as action.yml does, and no other word', () =
   expect(parse('up', '--hubble', 'pr-42').values).toEqual({ hubble: 'true', 'cluster-name': 'pr-42' })
 })
 
-test('--rke2 without a value is the stable release', () => {
-  expect(parse('local', '--keep', '--rke2').values).toEqual({ keep: 'true', rke2: 'stable' })
-  expect(parse('local', '--rke2', '--servers', '1').values).toEqual({ rke2: 'stable', servers: '1' })
+test('--rke2 without a value is the default minor', () => {
+  expect(parse('local', '--keep', '--rke2').values).toEqual({ keep: 'true', rke2: DEFAULT_MINOR })
+  expect(parse('local', '--rke2', '--servers', '1').values).toEqual({ rke2: DEFAULT_MINOR, servers: '1' })
   expect(parse('local', '--rke2', 'v1.35', 'shop').values).toEqual({ rke2: 'v1.35', name: 'shop' })
   expect(parse('local', '--rke2=v1.35').values).toEqual({ rke2: 'v1.35' })
 })

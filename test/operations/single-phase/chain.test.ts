@@ -58,7 +58,7 @@ const BACKED_UP = [`up old ${ONE}`, 'backup old --backup-to s3://acme']
 
 test.each([
   ['a new cluster, with inputs that override config', [], SETTINGS, INPUTS],
-  ['a cluster that exists', ['up shop --servers 1 --agents 1'], CHANGES, INPUTS],
+  ['a cluster that exists', ['up shop --servers 1 --agents 1 --rke2-version v1.35'], CHANGES, INPUTS],
   ['a copy', [`up old ${ONE}`, 'save old --as golden'], { from: 'golden' }, ''],
   ['an isolated restore', BACKED_UP, { 'restore-from': 's3://acme/old' }, ''],
   ['a restore with workloads', BACKED_UP, { 'restore-from': 's3://acme/old', isolate: false }, ''],

@@ -26,7 +26,7 @@ test.each([
   'scale shop --agents 2',
   'backup shop --on-server',
 ])('seconds before the expiry, the cluster outlives %s', async (line) => {
-  const { ok, wait, machines, time } = await running(`${ONE} --ttl 2h`)
+  const { ok, wait, machines, time } = await running(`${ONE} --ttl 2h --rke2-version v1.35`)
   await wait(machines()[0].endsAt - time.now() - 9000)
   expect((await ok(line)).text).toMatch(
     /shop would have expired during this run, so its expiry was extended to/,

@@ -1,3 +1,5 @@
+import { DEFAULT_RELEASE } from '../../../local-cloud/src/host/releases/known-releases.ts'
+import { DEFAULT_MINOR } from '../../../src/decisions/rke2/default-minor.ts'
 import { pemOf } from '../../decisions/state/stored-kubeconfig.ts'
 import { votersOf } from '../nodes/kubernetes.ts'
 import type { Fleet } from '../nodes/machine.ts'
@@ -6,9 +8,10 @@ import type { Request, Response } from '../process/current.ts'
 const CHANNELS = {
   'v1.34': 'v1.34.6+rke2r1',
   'v1.35': 'v1.35.4+rke2r1',
-  stable: 'v1.35.4+rke2r1',
   'v1.36': 'v1.36.2+rke2r1',
-  latest: 'v1.36.2+rke2r1',
+  [DEFAULT_MINOR]: DEFAULT_RELEASE,
+  stable: DEFAULT_RELEASE,
+  latest: DEFAULT_RELEASE,
 }
 
 export const versionOf = (channel: string): string => CHANNELS[channel] ?? channel

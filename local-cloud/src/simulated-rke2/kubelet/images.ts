@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import * as z from 'zod'
-import { contentsOf, STABLE } from '../../host/releases/known-releases.ts'
+import { contentsOf, DEFAULT_RELEASE } from '../../host/releases/known-releases.ts'
 import { readStored } from '../artifacts/stored-zstd.ts'
 import { readTarMember } from '../artifacts/tar.ts'
 import { IMAGE_STORE, storedImages, storeImages } from '../containerd/image-store.ts'
@@ -44,7 +44,7 @@ const archivesIn = (directory: string): string[] =>
     .map((name) => join(directory, name))
 
 /** Reads the image archives in agent/images. A damaged archive is logged and skipped. */
-export function importArchives(directory: string = paths.images, release = STABLE): ArchivedImages {
+export function importArchives(directory: string = paths.images, release = DEFAULT_RELEASE): ArchivedImages {
   const read = (file: string) => importArchive(file, release)
   const archives = archivesIn(directory)
   const early = new Set(archives.slice(0, -1).flatMap(read))
@@ -62,7 +62,7 @@ const WATCH_MS = 2_000
 export function followArchives(
   imported: ReadonlySet<string>,
   signal: AbortSignal,
-  { directory = paths.images, kept = IMAGE_STORE, release = STABLE } = {},
+  { directory = paths.images, kept = IMAGE_STORE, release = DEFAULT_RELEASE } = {},
 ): ReadonlySet<string> {
   const images = new Set([...storedImages(kept), ...imported])
   storeImages(images, kept)

@@ -10,7 +10,7 @@ import {
 import { ciliumConfig, ciliumRollout } from '../../../../src/platform/nodes/cilium-scripts.ts'
 import type { Script } from '../../../../src/platform/nodes/node-runner.ts'
 import { commandLine } from '../../../../src/platform/nodes/script.ts'
-import { STABLE } from '../../../src/host/releases/known-releases.ts'
+import { DEFAULT_RELEASE } from '../../../src/host/releases/known-releases.ts'
 import { ensureKubernetesClients } from '../../../src/host/tools/kubernetes-clients.ts'
 import { readObjects } from '../../../src/simulated-rke2/helm/deploy-manifests.ts'
 import { imageLists } from '../../../src/simulated-rke2/helm/images.ts'
@@ -93,7 +93,9 @@ test('nodes have the image of every chart: the release’s archives contain thos
   const objects = await Promise.all(readdirSync(CHARTS).map((name) => render([{ hubble }], name)))
   const images = [...JSON.stringify(objects).matchAll(/"image":"([^"]+)"/g)].map(([, image]) => image)
   expect(images).toHaveLength(9)
-  const archived = new Set(Object.values(imageLists(STABLE)).flatMap((list) => list.map(withoutRegistry)))
+  const archived = new Set(
+    Object.values(imageLists(DEFAULT_RELEASE)).flatMap((list) => list.map(withoutRegistry)),
+  )
   expect(images.filter((image) => !archived.has(image))).toHaveLength(2)
   for (const image of images) expect(pullFault(image, archived)).toBeUndefined()
 })
