@@ -50,8 +50,9 @@ export const KNOWN_MESSAGES: readonly KnownMessage[] = [
     },
   },
   {
+    // k3s corrected its grammar in v1.33.11, v1.34.7 and v1.35.4.
     pattern:
-      /RKE2 has data for the address|RKE2 has data on this machine, but|this server is a not a member of the etcd cluster/,
+      /RKE2 has data for the address|RKE2 has data on this machine, but|this server is (a )?not a member of the etcd cluster/,
     ...OTHER_ADDRESS,
   },
   {
@@ -127,7 +128,9 @@ export const KNOWN_MESSAGES: readonly KnownMessage[] = [
       'remove these keys from that file, because RKE2 reads config.yaml.d after config.yaml and the last value wins',
   },
   {
-    pattern: /token CA hash does not match the Cluster CA certificate hash/,
+    // Since v1.37.1, k3s trusts only a CA with the token's hash, so it fails before it compares the hashes (pkg/clientaccess/token.go).
+    pattern:
+      /token CA hash does not match the Cluster CA certificate hash|CA cert validation failed: .*certificate signed by unknown authority/,
     cause:
       'the token belongs to another cluster, the first server was replaced, or another cluster answers at its address',
     isFinal: true,
@@ -175,7 +178,7 @@ export const KNOWN_MESSAGES: readonly KnownMessage[] = [
     change: () => `correct server: in /etc/rancher/rke2/config.yaml, or run ${thisStep()} again`,
   },
   {
-    pattern: /CA cert validation failed|x509: certificate is (not )?valid for/,
+    pattern: /x509: certificate is (not )?valid for/,
     cause: 'the server’s certificate is not valid for the name that the client uses',
     isFinal: true,
     change: 'add the name to tls-san',
@@ -291,9 +294,11 @@ export const KNOWN_MESSAGES: readonly KnownMessage[] = [
     },
   },
   {
+    // Fixed in Cilium 1.18.14, 1.19.8 and 1.20.2. The failure is awaited rather than predicted, as distributions patch their kernels.
     pattern: /detect support for FnSetRetval/,
     cause: 'this release of Cilium does not run on Linux 7.2 or later',
-    change: 'set a newer rke2-version, or use machines with Linux 7.1 or earlier',
+    change:
+      'set rke2-version to at least v1.34.12, v1.35.9, v1.36.5 or v1.37.1, or use machines with Linux 7.1 or earlier',
   },
   {
     pattern: /Out of memory: Killed process/,

@@ -7,6 +7,16 @@ test.each([
     'failed to validate token: token CA hash does not match the Cluster CA certificate hash: aa != bb',
     /another cluster/,
   ],
+  [
+    'failed to validate token: CA cert validation failed: Get \\"https://10.0.0.1:9345/cacerts\\": tls: failed to verify certificate: x509: certificate signed by unknown authority',
+    /another cluster/,
+  ],
+  [
+    'CA cert validation failed: Get "https://api.shop:9345/cacerts": tls: failed to verify certificate: x509: certificate is valid for localhost, not api.shop',
+    /not valid for the name/,
+  ],
+  ['this server is a not a member of the etcd cluster. Found [a=https://10.0.0.7:2380]', /another address/],
+  ['this server is not a member of the etcd cluster. Found [a=https://10.0.0.7:2380]', /another address/],
   ['preparing server: failed to bootstrap cluster data: not authorized', /token is wrong/],
   [
     'Waiting to retrieve agent configuration; server is not ready: failed to retrieve configuration from server: not authorized',
@@ -40,6 +50,12 @@ test.each([
     cause: expect.stringMatching(cause),
     change: expect.any(String),
   })
+})
+
+test('a certificate that is not valid yet is not blamed on tls-san', () => {
+  expect(
+    findCause('CA cert validation failed: x509: certificate has expired or is not yet valid'),
+  ).toBeUndefined()
 })
 
 test('an unknown message has no cause', () => {

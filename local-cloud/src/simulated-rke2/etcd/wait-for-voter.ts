@@ -27,7 +27,7 @@ async function findMissing(etcd: EtcdReader, self: Peer): Promise<string | undef
       return undefined
     const found = members.map(({ name, peerURLs }) => `${name}=${peerURLs[0]}`).join(' ')
     const expected = `${self.name}=${new URL(self.peerUrl).hostname}`
-    return `this server is a not a member of the etcd cluster. Found [${found}], expect: ${expected}`
+    return `this server is not a member of the etcd cluster. Found [${found}], expect: ${expected}`
   } catch (error) {
     if (error instanceof EtcdError) return error.message
     throw error

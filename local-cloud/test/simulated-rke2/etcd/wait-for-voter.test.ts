@@ -17,7 +17,7 @@ test('a server with the data of another machine is not a voter, and reports the 
   try {
     await waitForVoter(etcd, { name: 'new-0a1b2c3d', peerUrl: 'https://10.0.0.9:2380' }, 1)
     expect(writes.mock.calls.join()).toContain(
-      'this server is a not a member of the etcd cluster. Found [old-993d8281=https://10.0.0.7:2380], expect: new-0a1b2c3d=10.0.0.9',
+      'this server is not a member of the etcd cluster. Found [old-993d8281=https://10.0.0.7:2380], expect: new-0a1b2c3d=10.0.0.9',
     )
     expect(answers).toEqual([])
   } finally {
