@@ -42,6 +42,9 @@ const deploy: Paragraphs = (deployment) => {
 const ABOUT_SWEEP =
   'The sweep deletes what has expired, and enforces PullRequestHours. Each region needs its own.'
 
+const CHECK_REFERENCE =
+  'Both use the tag v1 of org/rke2-action. If your copy of rke2-action has another owner, write that name instead. If it has no release yet, replace v1 with a commit SHA. Otherwise both fail before their first step.'
+
 const githubWorkflows: Paragraphs = (deployment) => {
   const test = pullRequestWorkflow(deployment)
   const sweep = sweepWorkflow(deployment)
@@ -50,6 +53,7 @@ const githubWorkflows: Paragraphs = (deployment) => {
     test.text,
     `3. Save this as ${sweep.path} on the default branch. ${ABOUT_SWEEP}`,
     sweep.text,
+    CHECK_REFERENCE,
     'If your organization requires actions to be pinned to a commit, replace @v1 in both files with the commit in the release notes. Otherwise the sweep never starts.',
   ]
 }
@@ -62,6 +66,7 @@ const gitlabWorkflows: Paragraphs = (deployment) => {
     test.text,
     `3. Add this to the include of ${sweep.path}, and schedule an hourly pipeline for the default branch. ${ABOUT_SWEEP}`,
     sweep.text,
+    CHECK_REFERENCE,
     'GitLab can include that address only from a public repository. For a private one, see "A private copy" in workflows/README.md.',
   ]
 }

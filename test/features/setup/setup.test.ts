@@ -31,6 +31,7 @@ test('it prints the scheduled teardown that is shipped', async () => {
 
 test('it says what stops the printed files from running', async () => {
   expect(await setup()).toMatch(/pinned to a commit, replace @v1/)
+  expect(await setup()).toMatch(/another owner, write that name.*no release yet, replace v1 with a commit/)
   expect(await setup({ gitlab: 'gitlab.com' })).toContain('only from a public repository')
 })
 
