@@ -1,5 +1,6 @@
 import { fixedValueFaults } from '../decisions/cilium/cilium-changes.ts'
 import { changedCiliumValues } from '../decisions/cilium/cilium-settings.ts'
+import { isCoveredByTables } from '../decisions/rke2/rke2-releases.ts'
 import { readApplied, withApplied } from '../decisions/settings/applied-record.ts'
 import { type Desired, desiredSettings } from '../decisions/settings/desired-settings.ts'
 import {
@@ -11,6 +12,7 @@ import {
 import { findPendingSettings } from '../decisions/settings/pending-settings.ts'
 import { type InputError, settingsError } from '../decisions/settings/settings.ts'
 import { type ClusterSpec, defaults } from '../decisions/settings/spec.ts'
+import { findUnknownKeys, unknownKeysWarning } from '../decisions/settings/unknown-keys.ts'
 import type { Applied } from '../decisions/state/applied.ts'
 import { type ClusterView, hasEverRun } from '../decisions/state/cluster-view.ts'
 import { names } from '../decisions/state/names.ts'
@@ -116,6 +118,7 @@ export async function resolveSettings(
   const isRunning = exists && progress === 'started'
   const refused = [
     ...faults,
+    ...(await checkUnknownKeys({ ...running, spec: desired }, { chosen, restarts })),
     ...(isRunning
       ? [
           ...fixedInCilium(stored.settings, desired),
@@ -160,6 +163,22 @@ export async function resolveSettings(
       cilium: exists ? changedCiliumValues({ ...spec, ...ciliumBefore(stored.settings) }, spec) : [],
     },
   }
+}
+
+/** The given keys that the release of the existing servers lacks, so that they are never stored. A release newer than our tables only gets a warning. */
+async function checkUnknownKeys(
+  { spec, nodes, log }: Context,
+  { chosen, restarts }: { chosen: KnownSettings; restarts: boolean },
+): Promise<InputError[]> {
+  // An upgrade compares the keys with its target instead.
+  if (restarts) return []
+  const keys = findUnknownKeys(spec).filter(({ input }) => input in chosen)
+  const version = keys.length ? (await nodes()).servers[0]?.rke2Version : undefined
+  if (!version) return []
+  if (isCoveredByTables(version)) return keys
+  const warning = unknownKeysWarning(keys, version)
+  if (warning) log.warning(warning)
+  return []
 }
 
 /** The registries after and before this run. They have a parameter of their own, because nodes read them. */

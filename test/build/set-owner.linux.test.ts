@@ -48,7 +48,7 @@ test('the pages no longer ask to replace the owner, and keep the sentences aroun
   const clone = copy()
   clone.run('Acme-Labs')
   expect(clone.read('docs/command-line.md')).toContain('It is not published on npm. Append `#v1`')
-  expect(clone.read('workflows/README.md')).toContain('You need no secret.\n')
+  expect(clone.read('workflows/README.md')).toContain('You need no secret. Until its first release')
   expect(clone.read('README.md')).not.toMatch(/^ Until|hosts this repository/m)
 })
 

@@ -2,7 +2,6 @@ import type { Context } from '../../context/context.ts'
 import { hasStarted } from '../../context/progress.ts'
 import { resolveVersion } from '../../context/resolve-version.ts'
 import { askServers } from '../../context/running-versions.ts'
-import { unknownRelease } from '../../decisions/rke2/rke2-releases.ts'
 import type { ClusterNodes } from '../../decisions/state/nodes.ts'
 import { compareVersions, isOlder } from '../../decisions/values/compare-versions.ts'
 import { excludes } from '../../decisions/values/version.ts'
@@ -10,7 +9,13 @@ import { runningNodes } from '../../platform/nodes/running-nodes.ts'
 import { distinct } from '../../runtime/distinct.ts'
 import { UserError } from '../../runtime/errors.ts'
 import { settingOf, step } from '../../runtime/next-step.ts'
-import { assertCiliumStarts, assertSettingsKnown, assertStartFits } from './validate-for-version.ts'
+import {
+  assertCiliumStarts,
+  assertSettingsKnown,
+  assertStartFits,
+  warnOfUnknownKeys,
+  warnOfUnknownRelease,
+} from './validate-for-version.ts'
 
 /**
  * The RKE2 version of the existing machines, or of `rke2-version` for a new cluster. It is resolved once per cluster, as a channel
@@ -18,18 +23,16 @@ import { assertCiliumStarts, assertSettingsKnown, assertStartFits } from './vali
  * @throws UserError when the version can't be resolved, or differs from that of existing machines without a running cluster
  */
 export async function chooseVersion(context: Context, existing: ClusterNodes): Promise<string> {
-  const { spec, log } = context
+  const { spec } = context
   if (context.copy) return context.copy.rke2Version
   const version = await findVersion(context, existing)
   assertSettingsKnown(spec, version)
   if (!existing.servers.length) {
     assertCiliumStarts(context, version)
     assertStartFits(spec, version)
+    warnOfUnknownKeys(context, version)
   }
-  const userSettings = [spec.rke2Config, spec.rke2ServerConfig, spec.rke2AgentConfig, spec.ciliumValues]
-  const hasUserSettings = userSettings.some((settings) => Object.keys(settings).length > 0)
-  const unknown = unknownRelease(version, hasUserSettings)
-  if (unknown) log.warning(`rke2-version: ${unknown}`)
+  warnOfUnknownRelease(context, version)
   return version
 }
 

@@ -5,28 +5,32 @@ import { chartValues } from '../../decisions/node-config/chart-values.ts'
 import { placementFaults } from '../../decisions/node-config/cilium-placement.ts'
 import { configText, serverConfig } from '../../decisions/node-config/rke2-config.ts'
 import { storageManifest } from '../../decisions/node-config/storage.ts'
+import { installsGatewayApi } from '../../decisions/rke2/ingress-controllers.ts'
 import { removedArguments } from '../../decisions/rke2/removed-arguments.ts'
+import { unknownRelease } from '../../decisions/rke2/rke2-releases.ts'
 import { mergeSettings, serverInput, tooNewSettings } from '../../decisions/rke2/rke2-settings.ts'
 import { CHART_KEYS, releaseFaults } from '../../decisions/settings/rke2-faults.ts'
 import type { ClusterSpec } from '../../decisions/settings/spec.ts'
+import { findUnknownKeys, unknownKeysWarning } from '../../decisions/settings/unknown-keys.ts'
 import { excessBytes } from '../../platform/nodes/script.ts'
 import { startFirstServer } from '../../platform/nodes/scripts.ts'
 import { UserError } from '../../runtime/errors.ts'
 import { creatingStep } from '../../runtime/next-step.ts'
 
+const rke2Files = (spec: ClusterSpec) => ({
+  'rke2-config': spec.rke2Config,
+  'rke2-server-config': spec.rke2ServerConfig,
+  'rke2-agent-config': spec.rke2AgentConfig,
+})
+
 /** A line for each input with settings that this release of RKE2 would ignore or fail on, because it does not have them yet or no longer. */
 export function versionFaults(spec: ClusterSpec, version: string): string[] {
-  const files = {
-    'rke2-config': spec.rke2Config,
-    'rke2-server-config': spec.rke2ServerConfig,
-    'rke2-agent-config': spec.rke2AgentConfig,
-  }
   const ofCharts = releaseFaults(
     mergeSettings(spec.rke2Config, spec.rke2ServerConfig),
     spec.manifests,
     version,
   )
-  const faults = Object.entries(files).map(([input, file]): [string, string[]] => [
+  const faults = Object.entries(rke2Files(spec)).map(([input, file]): [string, string[]] => [
     input,
     [
       ...tooNewSettings(file, version),
@@ -48,6 +52,20 @@ export function assertSettingsKnown(spec: ClusterSpec, version: string): void {
     })
 }
 
+/** Warns of a release that this code was not checked against. */
+export function warnOfUnknownRelease({ spec, log }: Pick<Context, 'spec' | 'log'>, version: string): void {
+  const own = [...Object.values(rke2Files(spec)), spec.ciliumValues]
+  const hasOwn = own.some((settings) => Object.keys(settings).length > 0)
+  const unknown = unknownRelease(version, hasOwn)
+  if (unknown) log.warning(`rke2-version: ${unknown}`)
+}
+
+/** Names the keys that are accepted only because the release is newer than our tables. Call it once `versionFaults` has found nothing. */
+export function warnOfUnknownKeys({ spec, log }: Pick<Context, 'spec' | 'log'>, version: string): void {
+  const warning = unknownKeysWarning(findUnknownKeys(spec), version)
+  if (warning) log.warning(warning)
+}
+
 /** @throws UserError for Cilium values with which no node of a new cluster would become ready. Some work once the cluster runs. */
 export function assertCiliumStarts({ spec, log }: Pick<Context, 'spec' | 'log'>, version: string): void {
   const missing = missingCrds(ciliumValues(spec), version)
@@ -61,8 +79,16 @@ export function assertCiliumStarts({ spec, log }: Pick<Context, 'spec' | 'log'>,
     throw new UserError(`cilium-values: ${misplaced.join('; ')}`, { code: 'cilium-unschedulable' })
   if (waitsForGatewayApi(spec.ciliumValues))
     log.warning(
-      'cilium-values: gatewayAPI.enabled has no effect at first, because Cilium’s operator looks for the Gateway API CRDs only at startup, and a new cluster has none. After installing them, run kubectl -n kube-system rollout restart deployment cilium-operator',
+      `cilium-values: gatewayAPI.enabled has no effect at first, because Cilium’s operator looks for the Gateway API CRDs only at startup. ${gatewayCrdsAdvice(spec, version)}, run kubectl -n kube-system rollout restart deployment cilium-operator`,
     )
+}
+
+/** Nobody should apply CRDs that one of RKE2's charts owns, and from v1.37 an admission policy denies older ones. */
+function gatewayCrdsAdvice(spec: ClusterSpec, version: string): string {
+  const servers = mergeSettings(spec.rke2Config, spec.rke2ServerConfig)
+  return installsGatewayApi(servers, version)
+    ? 'RKE2 installs them after Cilium, so don’t install your own. Once the cluster is running'
+    : 'A new cluster has none. After installing them'
 }
 
 /** Bytes for what is only known later: the names and addresses of the node, the load balancer and the parameters. */

@@ -1,5 +1,5 @@
 import { FIRST_MINOR, KNOWN_RELEASES, numbersOf } from '../rke2/rke2-releases.ts'
-import { didYouMean } from '../values/did-you-mean.ts'
+import { didYouMean, isMisspelling } from '../values/did-you-mean.ts'
 import { isObject, type YamlObject } from '../values/yaml-object.ts'
 import { KEYS, NEWEST_MINOR, OLDEST_MINOR } from './cilium-chart-keys.ts'
 
@@ -67,18 +67,32 @@ const NOT_BOOLEAN = [
   'tls.secretSync.enabled',
 ]
 
-/** Keys that the chart would ignore or reject: those that none of `minors` has, and those with a value instead of nested keys. */
+/** Keys that any chart of `minors` would ignore or reject: misspelled ones, those of other minors, and those with a value instead of nested keys. */
 export const chartKeyFaults = (values: YamlObject, minors: ChartMinors = ANY_MINOR): string[] =>
-  checkKeys(values, chartKeys(), minors, '')
+  checkKeys(values, chartKeys(), minors, '').flatMap(({ fault, mayBeNew }) => (mayBeNew ? [] : fault))
 
-const checkKeys = (values: YamlObject, keys: ChartKeys, minors: ChartMinors, place: string): string[] =>
+/** A sentence for each key that no chart in our tables has, although a newer one may. */
+export const unknownChartKeys = (values: YamlObject): string[] =>
+  checkKeys(values, chartKeys(), ANY_MINOR, '').flatMap(({ fault, mayBeNew }) => (mayBeNew ? fault : []))
+
+interface KeyFault {
+  readonly fault: string
+  readonly mayBeNew?: boolean
+}
+
+const checkKeys = (values: YamlObject, keys: ChartKeys, minors: ChartMinors, place: string): KeyFault[] =>
   Object.entries(values).flatMap(([key, value]) => {
     const path = `${place}${key}`
     const known = keys.get(key)
-    if (!known)
-      return `"${path}" is not a key of the chart${didYouMean(key, [...keys.keys()], maxTypos(key))}`
+    if (!known) {
+      const names = [...keys.keys()]
+      return {
+        fault: `"${path}" is not a key of the chart${didYouMean(key, names, maxTypos(key))}`,
+        mayBeNew: /^\w+$/.test(key) && !isMisspelling(key, names),
+      }
+    }
     const fault = minorFault(path, known.minors, minors) ?? valueFault(path, value, known.below)
-    if (fault) return `"${path}" ${fault}`
+    if (fault) return { fault: `"${path}" ${fault}` }
     return known.below.size && isObject(value) ? checkKeys(value, known.below, minors, `${path}.`) : []
   })
 

@@ -1,13 +1,14 @@
 import { createHash } from 'node:crypto'
 import { readTextFile } from '../../runtime/read-text-file.ts'
 import type { FailurePolicy } from '../rke2/failure-policy.ts'
+import { isCoveredByTables } from '../rke2/rke2-releases.ts'
 import type { Rke2Settings } from '../rke2/rke2-settings.ts'
 import { goScalar } from '../values/go-scalar.ts'
 import type { ScalarReader } from '../values/read-yaml.ts'
 import { textOrMapping } from '../values/values.ts'
 import { canonicalYaml, writeYaml } from '../values/write-yaml.ts'
 import { isObject, type YamlObject, yamlObject, yamlValue } from '../values/yaml-object.ts'
-import { chartKeyFaults, chartMinors } from './cilium-chart.ts'
+import { chartKeyFaults, chartMinors, unknownChartKeys } from './cilium-chart.ts'
 import { at, valuesFaults, withoutObsolete } from './cilium-rules.ts'
 
 /** The settings that decide the values of the rke2-cilium chart. */
@@ -152,6 +153,7 @@ export function ciliumFaults(options: CiliumOptions, version?: string): string[]
   return [
     ...faults,
     ...chartKeyFaults(left, chartMinors(version)),
+    ...(isCoveredByTables(version) ? unknownChartKeys(left) : []),
     ...valuesFaults(baseValues({ ...options, ciliumValues: left })),
   ]
 }

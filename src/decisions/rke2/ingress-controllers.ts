@@ -1,3 +1,4 @@
+import { CHART_SINCE } from './rke2-charts.ts'
 import { numbersOf } from './rke2-releases.ts'
 import type { Rke2Settings } from './rke2-settings.ts'
 
@@ -20,6 +21,18 @@ export function ingressControllers(serverSettings: Rke2Settings, version: string
 export const keepsIngress = (serverSettings: Rke2Settings, version: string): boolean =>
   ![serverSettings['ingress-controller'] ?? []].flat().length &&
   (numbersOf(version).minor ?? 0) >= TRAEFIK_SINCE
+
+const GATEWAY_CHART = 'rke2-gateway-api-crd'
+
+/** Whether a new cluster gets the CRDs of the Gateway API. Before they had a chart of their own, they came with Traefik's CRDs. */
+export function installsGatewayApi(serverSettings: Rke2Settings, version: string): boolean {
+  const disabled = [serverSettings['disable'] ?? []].flat()
+  if ((numbersOf(version).minor ?? 0) >= (CHART_SINCE[GATEWAY_CHART] ?? 0))
+    return !disabled.includes(GATEWAY_CHART)
+  return (
+    ingressControllers(serverSettings, version).includes('traefik') && !disabled.includes('rke2-traefik-crd')
+  )
+}
 
 /** Whether this release refuses ingress-nginx as the only controller. */
 export const dropsNginx = (version: string): boolean => (numbersOf(version).minor ?? 0) > NGINX_ALONE_UNTIL

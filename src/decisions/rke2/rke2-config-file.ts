@@ -6,6 +6,7 @@ import { textOrMapping } from '../values/values.ts'
 import { isObject, yamlObject } from '../values/yaml-object.ts'
 import {
   isRedundant,
+  keyOf,
   type Rke2Settings,
   rke2Keys,
   rke2SettingFaults,
@@ -41,7 +42,7 @@ function readLines(text: string): ConfigLine[] | { fault: string } {
 const SPLIT = ['cni', 'disable', 'ingress-controller']
 
 const convertValue = (key: string, value: unknown): Rke2Settings[string] => {
-  const type = rke2Keys.get(withoutPlus(key))?.type
+  const type = keyOf(key, value)?.type
   if (type === 'list') {
     const items = (Array.isArray(value) ? value : [value]).map(String)
     return SPLIT.includes(withoutPlus(key)) ? items.flatMap(splitItems) : items

@@ -33,6 +33,13 @@ export function numbersOf(version: string): { minor?: number; patch?: number } {
   }
 }
 
+/** Whether our tables have all keys of this version. A channel may lead to a newer release, so it is never covered. */
+export function isCoveredByTables(version = ''): boolean {
+  const { minor, patch } = numbersOf(version)
+  if (minor === undefined || patch === undefined) return false
+  return minor < FIRST_MINOR || patch <= (KNOWN_RELEASES[minor]?.newest ?? -1)
+}
+
 /**
  * The warning for a release that this code was not checked against, or undefined. A newer patch matters only to settings that it may no
  * longer have.

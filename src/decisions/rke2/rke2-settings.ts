@@ -1,8 +1,9 @@
 import type { Role } from '../state/nodes.ts'
-import { didYouMean } from '../values/did-you-mean.ts'
+import { didYouMean, isMisspelling } from '../values/did-you-mean.ts'
 import { secondsOf } from '../values/go-duration.ts'
 import { KEYS } from './rke2-keys.ts'
-import { listFault, valueFault, valueSentence } from './rke2-values.ts'
+import { isCoveredByTables } from './rke2-releases.ts'
+import { listFault, mayBeNewChart, unknownChartFault, valueFault, valueSentence } from './rke2-values.ts'
 
 /** Settings of RKE2 by key, as in its config.yaml. A key that ends in `+` adds to the values of an earlier file. */
 export type Rke2Settings = Readonly<Record<string, string | number | boolean | readonly string[]>>
@@ -121,10 +122,24 @@ const TYPE_FAULTS: Readonly<Record<Type, (value: string) => string | undefined>>
   k3s: () => undefined,
 }
 
-/** What is wrong with one line of a config.yaml. @param role whose file it is; undefined for all nodes */
+/** Whether a release that is newer than our tables may have this setting. */
+const mayBeNewKey = (name: string): boolean =>
+  !rke2Keys.has(name) &&
+  !(name in Object.prototype) &&
+  /^[a-z][a-z\d-]*$/.test(name) &&
+  !isMisspelling(name, [...rke2Keys.keys()])
+
+/** RKE2 passes any value to its flag as text, so a new setting is either a text or a list of them. */
+export function keyOf(key: string, value: unknown): Pick<Key, 'type'> | undefined {
+  const name = withoutPlus(key)
+  if (!mayBeNewKey(name)) return rke2Keys.get(name)
+  return { type: Array.isArray(value) || key !== name ? 'list' : 'text' }
+}
+
+/** What is wrong with one line of a config.yaml in any release. @param role whose file it is; undefined for all nodes */
 export function rke2SettingFaults(key: string, value: unknown, role?: Role): string[] {
   const name = withoutPlus(key)
-  const known = rke2Keys.get(name)
+  const known = keyOf(key, value)
   if (!known || known.type === 'k3s') return [`${quote(key)} ${unknownFault(name)}`]
   const refused = REFUSED[name]
   if (refused) return [`${quote(key)} can’t be set: ${refused}`]
@@ -159,7 +174,7 @@ const RENAMED: Readonly<Record<string, string>> = {
 }
 
 function unknownFault(name: string): string {
-  const renamed = RENAMED[name]
+  const renamed = Object.hasOwn(RENAMED, name) && RENAMED[name]
   if (renamed) return `is called ${renamed} in RKE2`
   if (rke2Keys.has(name)) return 'is a k3s setting that RKE2 does not have: remove it'
   const known = [...rke2Keys.keys()].filter(isRke2Key)
@@ -177,17 +192,30 @@ const NEW_VALUES: Readonly<Record<string, ReadonlyMap<number, number>>> = {
   ]),
 }
 
-/** Settings that this release does not have yet. @param version as far as it is known: v1.33.2+rke2r1, v1.33, stable */
+/** A sentence for each setting and disabled chart that no release in our tables has, although a newer one may. */
+export const unknownSettings = (settings: Rke2Settings): string[] =>
+  Object.entries(settings).flatMap(([key, value]) => {
+    const name = withoutPlus(key)
+    if (mayBeNewKey(name)) return `${quote(key)} ${unknownFault(name)}`
+    const charts = name === 'disable' ? [value].flat().map(String) : []
+    return charts.filter(mayBeNewChart).map((chart) => `${quote(key)} ${unknownChartFault(chart)}`)
+  })
+
+/**
+ * Settings that this release does not have yet. None for a release that is newer than our tables, since patches add settings too.
+ * @param version as far as it is known: v1.33.2+rke2r1, v1.33, stable
+ */
 export function tooNewSettings(settings: Rke2Settings, version = ''): string[] {
   const [, minor, patch] = /^v1\.(\d+)\.(\d+)/.exec(version) ?? []
-  if (patch === undefined) return []
-  return Object.entries(settings).flatMap(([key, value]) => {
+  if (!isCoveredByTables(version)) return []
+  const later = Object.entries(settings).flatMap(([key, value]) => {
     const line = `${withoutPlus(key)}: ${value}`
     const since = (NEW_VALUES[line] ?? rke2Keys.get(withoutPlus(key))?.since)?.get(Number(minor)) ?? 0
     const what = NEW_VALUES[line] ? line : key
     if (since === Number.POSITIVE_INFINITY) return `"${what}" does not exist in RKE2 v1.${minor}`
     return Number(patch) < since ? `"${what}" needs RKE2 v1.${minor}.${since}, and this is ${version}` : []
   })
+  return [...unknownSettings(settings), ...later]
 }
 
 /** As RKE2 merges its files: a later value replaces an earlier one, and `key+` adds to it. */

@@ -1,6 +1,6 @@
 import { cidrFault } from '../values/cidr.ts'
 import { nextRun } from '../values/cron.ts'
-import { didYouMean } from '../values/did-you-mean.ts'
+import { didYouMean, isMisspelling } from '../values/did-you-mean.ts'
 import { labelFault, taintFault } from '../values/labels.ts'
 import { serverNameFault } from '../values/values.ts'
 import { kubeletArgumentFault } from './kubelet-flags.ts'
@@ -59,7 +59,14 @@ const argumentFault: FaultOf = (argument) =>
 
 function disabledFault(name: string): string | undefined {
   if (name === 'rke2-cilium') return 'can’t have rke2-cilium: nodes need it to become ready'
-  if (DISABLED_AT_WILL.includes(name)) return undefined
+  return DISABLED_AT_WILL.includes(name) || mayBeNewChart(name) ? undefined : unknownChartFault(name)
+}
+
+/** Whether a release that is newer than our tables may have a chart of this name. */
+export const mayBeNewChart = (name: string): boolean =>
+  /^rke2-[a-z\d-]+$/.test(name) && !isMisspelling(name, DISABLED_AT_WILL)
+
+export function unknownChartFault(name: string): string {
   const full = `rke2-${name}`
   return DISABLED_AT_WILL.includes(full)
     ? `has ${name}, which is called ${full} in RKE2`

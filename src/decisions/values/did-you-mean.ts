@@ -3,7 +3,6 @@
  * own, or if it is the end of one, as region is of aws-region; else empty.
  */
 export function didYouMean(word: string, known: readonly string[], most = 2): string {
-  const plain = (text: string) => text.toLowerCase().replaceAll(/[-_]/g, '')
   const letters = plain(word)
   // The lengths rule out most words, which matters for a file with thousands of unknown keys.
   const isNear = (one: string) =>
@@ -14,6 +13,21 @@ export function didYouMean(word: string, known: readonly string[], most = 2): st
     known.find(isNear) ??
     known.find((one) => letters.length > 3 && plain(one).endsWith(letters))
   return alike ? `: did you mean "${alike}"?` : ''
+}
+
+const plain = (text: string) => text.toLowerCase().replaceAll(/[-_]/g, '')
+
+/**
+ * Whether an unknown word can only be a slip, and not a name that was added since. This is stricter than `didYouMean`, because real names
+ * are often two letters or a digit apart: ipamMinAllocate and ipamMaxAllocate, requireIPv4PodCIDR and requireIPv6PodCIDR.
+ */
+export function isMisspelling(word: string, known: readonly string[]): boolean {
+  const isOneLetterOff = (one: string) =>
+    word.length > 4 &&
+    Math.abs(one.length - word.length) <= 1 &&
+    withoutDigits(one) !== withoutDigits(word) &&
+    (isSwapped(one, word) || distance(one, word) === 1)
+  return known.some((one) => plain(one) === plain(word) || isOneLetterOff(one))
 }
 
 /**

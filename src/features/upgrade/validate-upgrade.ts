@@ -1,10 +1,13 @@
-import { versionFaults } from '../../actions/provision-nodes/validate-for-version.ts'
+import {
+  versionFaults,
+  warnOfUnknownKeys,
+  warnOfUnknownRelease,
+} from '../../actions/provision-nodes/validate-for-version.ts'
 import { makeSpace } from '../../actions/verify-ha/checks/disk.ts'
 import type { Context } from '../../context/context.ts'
 import { closedPorts } from '../../decisions/node-config/closed-ports.ts'
 import { type ConfigChange, changeText } from '../../decisions/node-config/config-change.ts'
 import { dropsNginx, keepsIngress, needsNginxArchive } from '../../decisions/rke2/ingress-controllers.ts'
-import { unknownRelease } from '../../decisions/rke2/rke2-releases.ts'
 import { mergeSettings, serverInput } from '../../decisions/rke2/rke2-settings.ts'
 import type { Role } from '../../decisions/state/nodes.ts'
 import { sourceFor } from '../../platform/machines/find-machines.ts'
@@ -117,10 +120,8 @@ async function findFullDisks({ runner }: Context, { running, version }: Proposal
 }
 
 function warnOfEffects({ spec, log }: Context, { running, version, config }: Proposal): void {
-  const own = [spec.rke2Config, spec.rke2ServerConfig, spec.rke2AgentConfig, spec.ciliumValues]
-  const hasOwn = own.some((settings) => Object.keys(settings).length)
-  const unknown = running.some((one) => one.version !== version) && unknownRelease(version, hasOwn)
-  if (unknown) log.warning(`rke2-version: ${unknown}`)
+  if (running.some((one) => one.version !== version)) warnOfUnknownRelease({ spec, log }, version)
+  warnOfUnknownKeys({ spec, log }, version)
   if (sourceFor(spec).hasSecurityGroups && config.server.keys.length)
     for (const closed of closedPorts(spec)) log.warning(closed)
   if (config.server.values['profile'] === 'cis' && !spec.podSecurity)

@@ -20,6 +20,15 @@ function messageOf(ciliumValues: string, others = {}, version = 'v1.36.6+rke2r1'
 }
 
 test.each([
+  ['v1.37.4+rke2r1', { 'rke2-server-config': 'ingress-controller: none' }, 'don’t install your own'],
+  ['v1.37.4+rke2r1', { 'rke2-server-config': 'disable: rke2-gateway-api-crd' }, 'After installing them'],
+  ['v1.36.8+rke2r1', {}, 'don’t install your own'],
+  ['v1.35.12+rke2r1', {}, 'After installing them'],
+])('the advice on the Gateway API’s CRDs fits %s with %j', (version, others, words) => {
+  expect(messageOf('gatewayAPI: { enabled: true }', others, version)).toContain(words)
+})
+
+test.each([
   ['operator: { prometheus: { serviceMonitor: { enabled: true } } }', /CRDs of the Prometheus operator/],
   ['hubble: { tls: { auto: { method: certmanager, certManagerIssuerRef: { name: ca } } } }', /cert-manager/],
   [

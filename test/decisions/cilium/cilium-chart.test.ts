@@ -8,7 +8,7 @@ test.each([
   ],
   ['Encryption', '"Encryption" is not a key of the chart: did you mean "encryption"?'],
   ['mtu', '"mtu" is not a key of the chart: did you mean "MTU"?'],
-  ['somethingElse', '"somethingElse" is not a key of the chart'],
+  ['hubble.enabled', '"hubble.enabled" is not a key of the chart'],
 ])('an unknown key is rejected: %s', (key, words) => {
   expect(chartKeyFaults({ [key]: true })).toEqual([words])
 })

@@ -23,7 +23,7 @@ const REFUSED = [
   ['cluster-init: true', '"cluster-init" is a k3s setting'],
   ['disable-network-policy: true', '"disable-network-policy" is a k3s setting'],
   ['vpn-auth: x', '"vpn-auth" is a k3s setting'],
-  ['server-config: {}', '"server-config" is not an RKE2 setting'],
+  ['server-config: {}', '"server-config" must be one value, without keys below it'],
   ['kubelet-arg: [max-pod=5]', 'has max-pod, which the kubelet does not recognize: did you mean "max-pods"?'],
   ['kubelet-arg+: [--node-label=a=b]', 'did you mean "node-labels"?'],
   // Made by the action.
