@@ -281,7 +281,7 @@ export const KNOWN_MESSAGES: readonly KnownMessage[] = [
       `correct cilium-values, also in the cluster’s config file, and run ${step('install-cilium')}`,
   },
   {
-    pattern: /Still waiting for Cilium Operator to register CRDs/,
+    pattern: /Still waiting for Cilium Operator to register (the following )?CRDs/,
     cause: 'the Cilium operator can’t be scheduled, usually because every server is tainted',
     change: 'remove operator.tolerations from cilium-values',
   },
@@ -317,7 +317,7 @@ export const KNOWN_MESSAGES: readonly KnownMessage[] = [
     },
   },
   {
-    pattern: /failed to wait for API server to become ready/,
+    pattern: /failed to wait for API server to become ready/i,
     cause: 'the API server or etcd on this node fails to start',
     change: () =>
       `read the logs of its pods: run ${step('node-logs')}. The usual reason is too little memory${advice({ aws: ': servers need 8 GiB', local: ' on the runner' })}`,

@@ -41,6 +41,11 @@ test.each([
     'Failed to process config: failed to process /var/lib/rancher/rke2/server/manifests/a.yaml: no matches for kind',
     /manifest/,
   ],
+  [
+    'Still waiting for Cilium Operator to register the following CRDs: [crd:a]',
+    /operator can’t be scheduled/,
+  ],
+  ['Failed to wait for API server to become ready: timed out', /API server or etcd/],
   ['etcdserver: unhealthy cluster', /while another one is down/],
   ['yaml: line 1: did not find expected', /not valid YAML/],
   ['sha256 of rke2.linux-amd64.tar.gz is aa, and should be bb', /checksum/],

@@ -17,9 +17,7 @@ FAILS = re.compile(r'(?<!=")\b(failed|unable|error|not ready|waiting for other m
 # RKE2 has not got as far as its own log.
 OF_OTHERS = re.compile(r'^panic: |^fatal error: |Failed (at step|to (load environment|execute|locate))')
 # Part of healthy starts, or only a consequence of another error.
-HARMLESS = re.compile(
-    r'^Server \S+@|kernel module|sysctl|context canceled|Connection to remotedialer|/sys/|/proc/sys/'
-)
+HARMLESS = re.compile(r'^Server \S+@|kernel module|sysctl|context canceled|/sys/|/proc/sys/')
 KLOG = re.compile(r'^([IWEF])\d{4} [\d:.]+ +(\d+) \S+\] (.*)')
 LOG_BYTES = 200_000
 
