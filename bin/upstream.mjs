@@ -5,6 +5,7 @@ import { loadTypeScript } from './load-typescript.mjs'
 import { ensurePackages, requireNode, root } from './set-up.mjs'
 
 const HELP = `npm run upstream -- RELEASE... [--json | --update]
+npm run upstream -- --sources [RELEASE...] [--from PLACE] [--json]
 npm run upstream -- --stable
 
 Compares releases of RKE2 with what this repository knows: settings, charts and their values, images, ports, files and units. It renders
@@ -15,6 +16,9 @@ our values for Cilium with each release's own chart.
              a directory with the files of a release, for machines without internet access
   --json     prints the differences as JSON
   --update   adds the release to the generated data in src/decisions
+  --sources  looks up the messages, commands, keys and paths that we rely on in the sources of RKE2, k3s, containerd and Cilium.
+             RELEASE is latest, a minor or a tag. Default: the newest tag of each supported minor
+  --from     where their repositories are, such as '../clones/{owner}/{name}'. Default: https://github.com/{owner}/{name}
   --stable   checks that RKE2's stable channel has not moved past the default minor
 
 Exit status: 0 nothing new, 1 differences, 2 a release could not be read.`
@@ -24,7 +28,7 @@ const { values: options, positionals: places } = readArguments()
 ensurePackages()
 
 try {
-  const results = options.stable ? await compareStable() : await compareReleases()
+  const results = await compare()
   print(results)
   process.exitCode = results.some(({ differs, findings }) => differs || findings?.length) ? 1 : 0
 } catch (error) {
@@ -38,17 +42,35 @@ function readArguments() {
   const flag = { type: 'boolean' }
   try {
     const parsed = parseArgs({
-      options: { json: flag, update: flag, stable: flag, help: flag },
+      options: {
+        json: flag,
+        update: flag,
+        stable: flag,
+        sources: flag,
+        from: { type: 'string' },
+        help: flag,
+      },
       allowPositionals: true,
     })
-    if (!parsed.values.help && (parsed.positionals.length || parsed.values.stable)) return parsed
-    process.exitCode = parsed.values.help ? 0 : 2
+    const { help, stable, sources } = parsed.values
+    if (!help && (parsed.positionals.length || stable || sources)) return parsed
+    process.exitCode = help ? 0 : 2
   } catch (error) {
     console.error(`${error.message}\n`)
     process.exitCode = 2
   }
   console.log(HELP)
   process.exit()
+}
+
+function compare() {
+  if (options.stable) return compareStable()
+  return options.sources ? compareSources() : compareReleases()
+}
+
+async function compareSources() {
+  const { checkSources } = await loadTypeScript('bin/build/upstream/sources/check-sources.ts')
+  return checkSources({ releases: places.length ? places : undefined, from: options.from })
 }
 
 async function compareStable() {

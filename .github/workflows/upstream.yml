@@ -1,4 +1,4 @@
-# Compares the current releases of RKE2 and the oldest supported minor with what this repository knows, creates a real cluster with each, and keeps one issue about it.
+# Compares RKE2's releases and their sources with what this repository knows, creates real clusters, and keeps one issue about it.
 name: upstream
 
 on:
@@ -33,6 +33,9 @@ jobs:
         run: |
           code=0
           npm run --silent upstream -- v1.33 stable latest >report.md || code=$?
+          sources=0
+          npm run --silent upstream -- --sources >>report.md || sources=$?
+          if ((sources > code)); then code=$sources; fi
           cat report.md
           cat report.md >>"$GITHUB_STEP_SUMMARY"
           case $code in

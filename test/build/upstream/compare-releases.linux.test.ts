@@ -104,7 +104,7 @@ test('a release that the code knows has no differences', () => {
 })
 
 test('each part of a release that differs is found, with its effect and the place to change', () => {
-  const { 'tls-san': _, ...settings } = asKnown.settings
+  const { 'tls-san': _, ...settings } = knownRelease('v1.36.99+rke2r1', 'amd64', standIn).settings
   const { MTU: __, ...ciliumKeys } = known.cilium.charts[20]?.keys ?? {}
   const { findings, report } = compare('differs', {
     ...asKnown,
