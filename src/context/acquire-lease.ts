@@ -11,6 +11,7 @@ import { names } from '../decisions/state/names.ts'
 import { type Tags, tagKeys, timeTag } from '../decisions/state/tags.ts'
 import type { AwsClients } from '../platform/aws/clients.ts'
 import { createLease, deleteLeases, readLeases } from '../platform/aws/leases.ts'
+import { isSkipped } from '../platform/aws/outages.ts'
 import { isByHand, type RunIdentity } from '../platform/github/run-identity.ts'
 import { runUrl } from '../platform/github/run-url.ts'
 import { startStopwatch } from '../runtime/clock.ts'
@@ -38,6 +39,8 @@ export interface LeaseOptions {
   readonly shared?: boolean
   /** Whether this job cleans up after the others of its run. One that was lost between two steps has left its lease. */
   readonly isCleanup?: boolean
+  /** Clients that skip an outage of Systems Manager, and what to do before waiting for its end. Not used once another holder is known. */
+  readonly duringOutage?: { readonly aws: LeaseContext['aws']; meanwhile(): Promise<void> }
 }
 
 // AWS recommends to wait half a minute before a deleted parameter is created again.
@@ -56,18 +59,33 @@ export interface HeldLease extends OwnLease {
 export function acquireLease(context: LeaseContext, options: LeaseOptions): Promise<HeldLease> {
   // Without an id this may be the holder's own job, as in a container that lacks the job's directory.
   let outlivesJobs = options.isCleanup || !context.run.job
+  let { duringOutage } = options
+  const attempt = async (): ReturnType<typeof tryAcquire> => {
+    try {
+      return await tryAcquire(
+        { ...context, aws: duringOutage?.aws ?? context.aws },
+        { ...options, outlivesJobs },
+      )
+    } catch (error) {
+      if (!duringOutage || !isSkipped(error)) throw error
+      await duringOutage.meanwhile()
+      duringOutage = undefined
+      return attempt()
+    }
+  }
   return waitFor({
     ...context,
     what: `${context.cluster} to be free`,
     withinSeconds: Math.max(options.timeout, CONSISTENCY_SECONDS),
     next: 'Wait for that run to finish, or cancel it.',
     probe: async () => {
-      const taken = await tryAcquire(context, { ...options, outlivesJobs })
+      const taken = await attempt()
       if (!taken) return { notYet: 'another run has just acquired or released the lease' }
       if ('held' in taken) return { done: taken.held }
       if (options.onBusy === 'fail') throw clusterBusy(context, taken.holder)
       // A job that finishes its step while this one waits is not lost.
       outlivesJobs = false
+      duringOutage = undefined
       return { notYet: describeHolder(taken.holder) }
     },
   })

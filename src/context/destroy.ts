@@ -34,6 +34,7 @@ import { removeMember } from '../platform/nodes/scripts.ts'
 import { firstLineOf, UserError } from '../runtime/errors.ts'
 import { step } from '../runtime/next-step.ts'
 import type { Context } from './context.ts'
+import { needingOnlyEc2 } from './needing-only-ec2.ts'
 import { fetchFirstTags } from './ownership.ts'
 
 // Everything that can destroy a user's data goes through this file: bin/lint-imports.mjs lets no other file import those calls.
@@ -89,7 +90,9 @@ export async function permitDeletion(
     if (isPastLimit(origin, reason.limit, clock.now())) return permitOf(context, reason)
     throw new ClusterKeptError('it was just created again', { code: 'cluster-recreated' })
   }
-  const view = await fetchView(context, cluster)
+  // Somebody may just have put a hold on any resource of an expired cluster.
+  const aws = reason.because === 'expired' ? context.aws : needingOnlyEc2(context)
+  const view = await fetchView({ ...context, aws }, cluster)
   const { isProtected, disagreement } = view
   if (disagreement) context.log.info(`${cluster}: ${disagreement}`)
   if (protect ?? isProtected) throw protectedCluster(cluster)

@@ -40,7 +40,11 @@ export function openAccount(
 ) {
   const { log, signal, env } = io
   const outages = outagesOfRun(io)
-  const clock: Clock = { ...io.clock, outageMs: () => outages.waitedMs() }
+  const clock: Clock = {
+    ...io.clock,
+    outageMs: () => outages.waitedMs(),
+    secondsLeft: () => outages.secondsLeft(),
+  }
   const aws = awsClients(regionOf(region, env), { clock, log, signal, timeout, outages, pacesAll })
   return { aws, run: runIdentity(env), clock, log, signal }
 }

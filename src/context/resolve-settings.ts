@@ -25,6 +25,7 @@ import { optionalClients } from '../platform/aws/call-options.ts'
 import { ignoreErrors } from '../platform/aws/errors.ts'
 import { parameterTags, readSecret } from '../platform/aws/parameters.ts'
 import { readSettings, writeSettings } from '../platform/aws/settings.ts'
+import { skipOutages } from '../platform/aws/skip-outages.ts'
 import { surveyCluster } from '../platform/aws/survey.ts'
 import { sourceFor } from '../platform/machines/find-machines.ts'
 import { findApplied } from '../platform/nodes/find-applied.ts'
@@ -74,6 +75,8 @@ interface RunKind {
   readonly creates?: boolean
   /** Whether it expects no answer from the API, and asks for the servers' versions again once it has one. */
   readonly mayLackQuorum?: boolean | undefined
+  /** Whether it creates no roles, and so can do without IAM. */
+  readonly keepsRoles?: boolean | undefined
 }
 
 /**
@@ -83,11 +86,11 @@ interface RunKind {
 export async function resolveSettings(
   context: Context,
   requested: Requested,
-  { restarts = false, creates = true, mayLackQuorum }: RunKind = {},
+  { restarts = false, creates = true, mayLackQuorum, keepsRoles }: RunKind = {},
 ): Promise<Context> {
   const { aws } = context
   const { chosen, names: inputs, unused = [] } = requested
-  const { own, text, nodes, exists, copy, lost, ...state } = await readStored(context, chosen)
+  const { own, text, nodes, exists, copy, lost, ...state } = await readStored(context, chosen, !keepsRoles)
   const { progress, view } = state
   // A workflow gives all settings in each run. A person signals that they are complete by giving the size.
   const givesAllSettings = 'servers' in chosen && inputs.includes('server-instance-type')
@@ -96,7 +99,7 @@ export async function resolveSettings(
   const [running, applied, { stored: found, boundary }] = await Promise.all([
     withRunningVersions(context, nodes, { mayLackQuorum }),
     progress === 'started' ? askServers(context, nodes, findApplied()) : [],
-    withSetupDefaults(context, { stored: own, chosen, isNew }),
+    withSetupDefaults(context, { stored: own, chosen, isNew, keepsRoles }),
   ])
   const stored = withoutSettings(found, unused)
 
@@ -204,12 +207,14 @@ function assertKeyInRegion(kmsKey: string | undefined, region: string): void {
 }
 
 /** What a cluster has so far: its own settings, those recovered from its tags and nodes if none are stored, or those of the save that it is a copy of. */
-async function readStored(context: Context, chosen: KnownSettings) {
+async function readStored(context: Context, chosen: KnownSettings, needsRoles: boolean) {
   const { aws, spec } = context
   const [text, nodes, { view }, recorded] = await Promise.all([
     readSettings(aws.ssm, spec.clusterName),
     context.nodes(),
-    surveyCluster(aws, spec.clusterName, { forOthers: optionalClients(aws) }),
+    surveyCluster(needsRoles ? aws : skipOutages(aws, ['iam']), spec.clusterName, {
+      forOthers: optionalClients(aws),
+    }),
     readProgress(context),
   ])
   // A list of parameters may lack a new one.

@@ -1,21 +1,33 @@
 import type { KnownSettings, StoredSettings } from '../decisions/settings/kept-settings.ts'
 import { findSetup, findSetupKey } from '../platform/aws/find-setup.ts'
+import { ignoreSkipped, skipOutages } from '../platform/aws/skip-outages.ts'
 import { UserError } from '../runtime/errors.ts'
 import { settingOf } from '../runtime/next-step.ts'
 import type { Context } from './context.ts'
 
+interface Run {
+  readonly stored: StoredSettings
+  readonly chosen: KnownSettings
+  /** Whether it creates a cluster, which has no secrets yet. */
+  readonly isNew: boolean
+  /** Whether it creates no roles, and so can do without their boundary. */
+  readonly keepsRoles?: boolean | undefined
+}
+
 /**
  * Adds the defaults from the stack of `setup`. Every new cluster in the stack's region gets its KMS key, and then keeps it. The permissions
  * boundary applies only if the run uses one of the stack's roles, and is not stored, because it belongs to the role of the run.
- * @param isNew whether the run creates a cluster, which has no secrets yet
  * @throws UserError if a new cluster would go without the key although the account has, or may have, a stack
  */
 export async function withSetupDefaults(
   { aws }: Pick<Context, 'aws'>,
-  { stored, chosen, isNew }: { stored: StoredSettings; chosen: KnownSettings; isNew: boolean },
+  { stored, chosen, isNew, keepsRoles }: Run,
 ): Promise<{ stored: StoredSettings; boundary?: string | undefined }> {
   const settings = { ...stored.settings, ...chosen }
-  const ofRole = await findSetup(aws)
+  const ofRole = await (keepsRoles && !isNew
+    ? findSetup(skipOutages(aws, ['iam', 'sts'])).catch(ignoreSkipped)
+    : findSetup(aws))
+  if (!ofRole) return { stored }
   // A profile of the user's own brings its role.
   const boundary = settings['instance-profile'] ? undefined : ofRole.boundary
   if (!isNew || settings['kms-key']) return { stored, boundary }

@@ -9,11 +9,11 @@ import {
 import { findObstacle } from '../actions/teardown/locks.ts'
 import { machines } from '../actions/teardown/machines.ts'
 import { type Attempt, findRemains, isCutOff, isKept } from '../actions/teardown/remains.ts'
-import { teardownUnlessKept } from '../actions/teardown/teardown-unless-kept.ts'
+import { teardownUnderLease } from '../actions/teardown/teardown-under-lease.ts'
 import type { LeaseContext } from '../context/acquire-lease.ts'
 import type { ClusterRef, Context } from '../context/context.ts'
 import { permitExpiry } from '../context/destroy.ts'
-import { withLease } from '../context/with-lease.ts'
+import { needingOnlyEc2 } from '../context/needing-only-ec2.ts'
 import { describeRemains, mayCostMoney } from '../decisions/failures/remaining-costs.ts'
 import type { ClusterSpec } from '../decisions/settings/spec.ts'
 import { viewOf } from '../decisions/state/cluster-view.ts'
@@ -25,16 +25,13 @@ import { credentialFault } from '../platform/aws/errors.ts'
 import { callerIdentity } from '../platform/aws/identity.ts'
 import { findInstances } from '../platform/aws/instances.ts'
 import { migrateView } from '../platform/aws/migrate-view.ts'
+import { SECONDS_AFTER_CANCEL } from '../platform/github/cancel-deadline.ts'
 import { type JobRecord, states } from '../platform/github/job-files.ts'
 import { sourceFor } from '../platform/machines/find-machines.ts'
 import type { ActionIo } from '../runtime/define-action.ts'
 import { describeError, JobFailure } from '../runtime/errors.ts'
 import { plain } from '../runtime/markdown-table.ts'
 import { step } from '../runtime/next-step.ts'
-
-// GitHub gives a cancelled job 5 minutes, and kills its processes 15 seconds earlier (actions/runner, JobDispatcher).
-// The step itself may have taken 10 seconds to end; other post steps and the report still need time after this one.
-export const SECONDS_AFTER_CANCEL = 200
 
 /**
  * Deletes the cluster at the end of its job.
@@ -57,20 +54,15 @@ export async function deleteWithJob(
   if (mismatch) return report(`${mismatch} ${describeExpiry(record, io)}`)
   const before = findInstances(aws.ec2, { cluster }).catch(() => [])
   try {
-    const { removed, residue, doubtful } = await withLease(
-      { ...lease, log },
-      { onBusy: 'fail', timeout, idleSeconds: 0, deletes: true },
-      (signal) =>
-        teardownUnlessKept({
-          ...context,
-          cluster,
-          signal,
-          timeout,
-          reason:
-            record.teardown === 'always' ? { because: 'named', by: 'teardown' } : { because: 'created' },
-          onlyOwn: true,
-          leavesRestToSweep: true,
-        }),
+    const { removed, residue, doubtful } = await teardownUnderLease(
+      {
+        ...lease,
+        ...{ aws, log, timeout },
+        reason: record.teardown === 'always' ? { because: 'named', by: 'teardown' } : { because: 'created' },
+        onlyOwn: true,
+        leavesRestToSweep: true,
+      },
+      { onBusy: 'fail' },
     )
     if (doubtful.length) await io.summary(doubtMarkdown(doubtful))
     const doubt = doubtful.length ? `, but ${describeDoubt(doubtful)}` : ''
@@ -132,7 +124,7 @@ async function credentialsMismatch(
 ): Promise<string | undefined> {
   const remains = `${spec.clusterName} was not deleted${sourceFor({ machines }).isCharged ? ' and costs money' : ''}`
   try {
-    const caller = await callerIdentity(aws.sts)
+    const caller = await callerIdentity(needingOnlyEc2({ aws, cluster: spec.clusterName }).sts)
     if (!account || caller.account === account) return undefined
     return `${remains}: it is in account ${account}, but the credentials are now those of ${caller.account}. Don’t switch accounts before the cleanup.`
   } catch (error) {

@@ -24,6 +24,7 @@ import { currentCloud } from '../platform/aws/cloud.ts'
 import { credentialFault } from '../platform/aws/errors.ts'
 import { callerIdentity } from '../platform/aws/identity.ts'
 import { outagesOfRun } from '../platform/aws/outages.ts'
+import { startCancelDeadline } from '../platform/github/cancel-deadline.ts'
 import { type JobRecord, states } from '../platform/github/job-files.ts'
 import { allowRenewal, mayRenew } from '../platform/github/renew-credentials.ts'
 import { isByHand } from '../platform/github/run-identity.ts'
@@ -34,7 +35,7 @@ import { readInputs } from '../runtime/inputs.ts'
 import { lifeOf } from '../runtime/process-mark.ts'
 import { closeApiAccess } from './api-access.ts'
 import { closeRunnerAddress } from './close-runner-address.ts'
-import { deleteWithJob, reportRunningCluster, SECONDS_AFTER_CANCEL } from './delete-with-job.ts'
+import { deleteWithJob, reportRunningCluster } from './delete-with-job.ts'
 import { summarizeUsage } from './usage-summary.ts'
 
 /**
@@ -47,18 +48,17 @@ export async function endJob(
   { ended, jobStatus = jobStatusOf(io.env) }: EndedStep,
   undo?: (record: JobRecord) => Promise<void>,
 ): Promise<void> {
+  const job = { ended, status: jobStatus }
+  if (isCancelled(job)) startCancelDeadline(io, jobStatus)
   // A failure here must not prevent the deletion of machines.
   await closeApiAccess(io, jobStatus).catch((error: unknown) => io.log.warning(describeError(error)))
   const record = states.record.get(io)
   if (!record) return
-  // In a container, the runner's signals reach only `docker exec`, and the step would go on creating machines.
-  if (!ended && record.process.pid !== process.pid && lifeOf(record.process.mark) === 'living')
-    await stopProcess(record.process)
-  const job = { ended, status: jobStatus }
-  limitOutages(job, io)
-  await renewLostCredentials(record, io)
+  await takeOverFromStep(record, ended, io)
   const lease = leaseContext(record, io)
   const failure = await awaitVerdict(job, io)
+  // It needs only EC2, so it doesn't wait for the rest.
+  const closing = closeRunnerAddress(lease, record, io)
   let openAddress: JobFailure | undefined
   try {
     await stopHeartbeat(record.clusterName, io)
@@ -70,7 +70,7 @@ export async function endJob(
       await finishCluster({ ...record, failed }, lease, job, io)
   } finally {
     // The next job may have the same address, so the lease goes last.
-    openAddress = await closeRunnerAddress(lease, record, io)
+    openAddress = await closing
     if (!record.leavesLease)
       await releaseLeases(lease).catch((error: unknown) =>
         io.log.warning(
@@ -84,12 +84,16 @@ export async function endJob(
   if (!io.isWholeJob) endChain(record.clusterName, io, ended && !hasFailed({ ...job, ...record }))
 }
 
-type JobEnding = Pick<EndedJob, 'ended' | 'status'>
-
-/** The runner kills a cancelled job after a few minutes, and its report must come before that. */
-function limitOutages(job: JobEnding, io: ActionIo<string>): void {
-  if (isCancelled(job)) outagesOfRun(io).endWithin(SECONDS_AFTER_CANCEL)
+/** Ends the step's process, and restores its access to AWS. */
+async function takeOverFromStep(record: JobRecord, ended: boolean, io: ActionIo<string>): Promise<void> {
+  // In a container, the runner's signals reach only `docker exec`, and the step would go on creating machines.
+  if (!ended && record.process.pid !== process.pid && lifeOf(record.process.mark) === 'living')
+    await stopProcess(record.process)
+  for (const host of record.reached ?? []) outagesOfRun(io).reached.add(host)
+  await renewLostCredentials(record, io)
 }
+
+type JobEnding = Pick<EndedJob, 'ended' | 'status'>
 
 /**
  * With `wait-for: nodes` the verdict comes now, before the cluster is deleted. A cancelled job has no time for it, and is not green anyway.

@@ -74,7 +74,7 @@ export async function operate<Inputs extends Parsed, Planned extends Plan, Outpu
       const work = operation.work(planned, inputs, { ...io, note })
       // Register the teardown after planning, so that a mistyped name can't delete another cluster.
       note({ heldLease: true, ...(await prepareTeardown(context, work, io)) })
-      note({ allowsRunner: allowsRunner(context.spec) })
+      note({ allowsRunner: allowsRunner(context.spec), reached: context.aws.policy.outages.reached.all() })
       if (work.explainsFailure) {
         note({ logsOf: spec.logsOf })
         prepareRecording(opened, io)

@@ -42,6 +42,8 @@ export interface Planner<Options, Planned extends Plan> extends Tolerance {
   readonly mayLackSettings?: boolean
   /** Whether it works on a cluster without a quorum, whose API is not worth waiting for. */
   readonly mayLackQuorum?: boolean
+  /** Whether it creates no IAM roles, and so works while IAM is down. */
+  readonly keepsRoles?: boolean
   /** Whether it removes a group of agents that `node-groups` leaves out, after a confirmation. */
   readonly confirmsRemovals?: boolean
   /** Adds settings that come from elsewhere than the user. */
@@ -122,8 +124,8 @@ export async function planOperation<Options, Planned extends Plan>(
   if (!planner.mayBeMissing) await assertClusterExists(opened)
   const requested = (await planner.prepare?.(opened, given)) ?? given
   const creates = Boolean(planner.finishes?.includes('creation'))
-  const { restarts, mayLackQuorum } = planner
-  const context = await resolveSettings(opened, requested, { restarts, creates, mayLackQuorum })
+  const { restarts, mayLackQuorum, keepsRoles } = planner
+  const context = await resolveSettings(opened, requested, { restarts, creates, mayLackQuorum, keepsRoles })
   if (context.changes?.areLost && !planner.mayLackSettings) throw lostSettings(context.spec.clusterName)
   await checkUnfinished(planner, context, requested)
   await assertNothingOmitted(context, planner.confirmsRemovals)

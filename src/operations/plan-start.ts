@@ -124,6 +124,7 @@ export interface PhasePlan extends Plan {
 export const phasePlanner = (name: PhaseName, given: Given, env: Env): Planner<Parsed, PhasePlan> => ({
   name,
   mayBeMissing: true,
+  keepsRoles: true,
   finishes: name === 'join-servers' ? ['creation', 'removal'] : ['creation'],
   tolerates: ['removal', 'drill', 'settings'],
   async prepare(context, ofStep) {

@@ -6,6 +6,7 @@ import { withLease } from '../context/with-lease.ts'
 import type { ClusterSpec } from '../decisions/settings/spec.ts'
 import { BACKSTOP_SECONDS } from '../decisions/state/expiry.ts'
 import { callerIdentity } from '../platform/aws/identity.ts'
+import { ignoreSkipped, skipOutages } from '../platform/aws/skip-outages.ts'
 import { type JobRecord, states } from '../platform/github/job-files.ts'
 import { noteUse, readUse } from '../platform/github/job-records.ts'
 import { hasIdentityToken, jobRoleOf } from '../platform/github/renew-credentials.ts'
@@ -33,7 +34,10 @@ export async function withClusterLease<Result>(
     return await withLease(lease, { onBusy, timeout, idleSeconds, shared }, async (signal) => {
       const context = openContext(spec, { ...io, signal })
       // The post step has to release the lease, also after the job's credentials have expired.
-      if (hasIdentityToken(io.env)) note({ role: jobRoleOf(await callerIdentity(context.aws.sts)) })
+      if (hasIdentityToken(io.env)) {
+        const caller = await callerIdentity(skipOutages(context.aws, ['sts']).sts).catch(ignoreSkipped)
+        note({ role: caller && jobRoleOf(caller) })
+      }
       await awaitRunningDrill(context)
       return work(context, note)
     })

@@ -9,6 +9,8 @@ export interface Clock {
   steady?(): number
   /** For how many milliseconds the run has waited for AWS so far. Only the clock of a context knows that. */
   outageMs?(): number
+  /** The seconds until every wait must be over, because the run will be killed. Only the clock of a context knows that. */
+  secondsLeft?(): number
   /** Resolves after `milliseconds`, or rejects at once when `signal` is aborted. */
   sleep(milliseconds: number, signal?: AbortSignal): Promise<void>
 }

@@ -5,6 +5,7 @@ const MAX_EXTENSION_MS = 30 * 60_000
 
 /**
  * A time limit that stands still while the run waits for AWS, so that an outage is not blamed on what the limit is for.
+ * It never outlasts the run's own deadline.
  * @returns a function that gives the seconds that are left, 0 at the end
  */
 export function countdown(clock: Clock, seconds: number): () => number {
@@ -12,7 +13,8 @@ export function countdown(clock: Clock, seconds: number): () => number {
   const before = clock.outageMs?.() ?? 0
   return () => {
     const extension = seconds > 0 ? Math.min((clock.outageMs?.() ?? 0) - before, MAX_EXTENSION_MS) : 0
-    return Math.max(0, deadline + extension - steadyNow(clock)) / 1000
+    const own = Math.max(0, deadline + extension - steadyNow(clock)) / 1000
+    return Math.min(own, clock.secondsLeft?.() ?? own)
   }
 }
 

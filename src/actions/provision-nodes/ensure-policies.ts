@@ -8,6 +8,7 @@ import { distinctRoles, findNodeRoles } from '../../migrations/shared-role.ts'
 import { awsCode } from '../../platform/aws/errors.ts'
 import { putPolicy } from '../../platform/aws/instance-profile.ts'
 import { fetchStatements, parseStatements } from '../../platform/aws/role-statements.ts'
+import { skipOutages, warnIfSkipped } from '../../platform/aws/skip-outages.ts'
 import { describeError, firstLineOf, hintOf, UserError } from '../../runtime/errors.ts'
 import { DETAIL } from '../../runtime/events.ts'
 
@@ -18,6 +19,16 @@ import { DETAIL } from '../../runtime/events.ts'
 export async function ensurePolicies(context: Context, given?: Record<Role, string>): Promise<void> {
   const { aws, spec, changes, log } = context
   if (spec.instanceProfile) return
+  if (changes?.progress !== 'started' || changes.after !== changes.stored)
+    return writePolicies(context, given)
+  // With unchanged settings this only repairs, which is not worth waiting for an outage.
+  await writePolicies({ ...context, aws: skipOutages(aws, ['iam', 'sts']) }, given).catch(
+    warnIfSkipped(log, 'could not check whether the nodes’ roles have what the settings need'),
+  )
+}
+
+async function writePolicies(context: Context, given: Record<Role, string> | undefined): Promise<void> {
+  const { aws, spec, changes, log } = context
   const [roles, place] = await Promise.all([given ?? findNodeRoles(context, true), clusterPlace(context)])
   for (const { role, name } of distinctRoles(roles))
     await retryUntilVisible(context, name, async () => {

@@ -20,6 +20,7 @@ import { retry } from '../../platform/aws/retry.ts'
 import { fetchStatements } from '../../platform/aws/role-statements.ts'
 import { findProfile } from '../../platform/aws/roles.ts'
 import { readSettings } from '../../platform/aws/settings.ts'
+import { skipOutages, warnIfSkipped } from '../../platform/aws/skip-outages.ts'
 import { surveyCluster } from '../../platform/aws/survey.ts'
 import { messageOf, UserError } from '../../runtime/errors.ts'
 import { step, thisStep } from '../../runtime/next-step.ts'
@@ -62,8 +63,10 @@ const withOtherProfile = (instances: readonly TaggedInstance[], id: string | und
 
 /** @throws UserError if machines of the cluster have lost their role, so that they would answer no command */
 export async function assertRolesExist(context: Context): Promise<void> {
-  const broken = await findBrokenRoles(context)
-  if (broken.length)
+  const broken = await findBrokenRoles({ ...context, aws: skipOutages(context.aws, ['iam']) }).catch(
+    warnIfSkipped(context.log, 'could not check whether the machines still have their roles'),
+  )
+  if (broken?.length)
     throw new UserError(
       `the role ${broken.map(({ name }) => name).join(' and ')}, its policy or its instance profile was deleted, so its machines can’t receive commands`,
       { code: 'role-missing', hint: `Nothing was changed. To create it again, run ${step('cluster')}.` },

@@ -17,6 +17,9 @@ export interface DeletionStep {
 
 const withInterfaces = [machines, balancers, classicBalancers, endpoints]
 
+/** The kinds that cost money by the hour. */
+export const chargedKinds: readonly Kind[] = [...withInterfaces, volumes]
+
 /** The steps of a deletion. What costs money waits for nothing. */
 export const deletionSteps: readonly DeletionStep[] = [
   { kind: machines },

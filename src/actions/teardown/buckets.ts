@@ -4,6 +4,7 @@ import { fetchBucketTags, listBuckets, locateBucket } from '../../platform/aws/c
 import { awsCode, credentialFault } from '../../platform/aws/errors.ts'
 import type { Leftover } from '../../platform/aws/leftover.ts'
 import { isDenied } from '../../platform/aws/s3.ts'
+import { skipOutages } from '../../platform/aws/skip-outages.ts'
 import { systemClock } from '../../runtime/clock.ts'
 import { firstLineOf, UserError } from '../../runtime/errors.ts'
 import { silentLog } from '../../runtime/log.ts'
@@ -23,11 +24,14 @@ export const buckets: Kind = {
   remove: oneByOne((_, { tags }, permit) => permit.deleteBucket(tags[tagKeys.cluster] ?? '')),
 }
 
+/** Clients for a search that must not wait for the services that only buckets need. */
+export const skippingBuckets = (aws: AwsClients): AwsClients => skipOutages(aws, ['s3', 'sts'])
+
 /** By cluster: why a run can't tell whether it has a bucket. The run does not ask again. */
-const lookupFailures = new WeakMap<AwsClients, Map<string, unknown>>()
+const lookupFailures = new WeakMap<AwsClients['policy'], Map<string, unknown>>()
 
 /** For each run, the clusters whose names appear in S3's list of buckets. */
-const listed = new WeakMap<AwsClients, readonly string[]>()
+const listed = new WeakMap<AwsClients['policy'], readonly string[]>()
 
 const contextOf = (aws: AwsClients) => ({ aws, clock: systemClock, log: silentLog })
 
@@ -40,7 +44,7 @@ const listClusters = (aws: AwsClients): Promise<string[]> =>
   listBuckets(contextOf(aws)).then(
     (all) => {
       const clusters = all.map(({ cluster }) => cluster)
-      listed.set(aws, clusters)
+      listed.set(aws.policy, clusters)
       return clusters
     },
     (error: unknown) => {
@@ -50,8 +54,8 @@ const listClusters = (aws: AwsClients): Promise<string[]> =>
   )
 
 async function findBucket(aws: AwsClients, cluster: string): Promise<Leftover[]> {
-  const failures = lookupFailures.get(aws) ?? new Map()
-  lookupFailures.set(aws, failures)
+  const failures = lookupFailures.get(aws.policy) ?? new Map()
+  lookupFailures.set(aws.policy, failures)
   if (failures.has(cluster)) return []
   try {
     const location = await locateBucket(contextOf(aws), cluster)
@@ -66,7 +70,7 @@ async function findBucket(aws: AwsClients, cluster: string): Promise<Leftover[]>
 
 /** A warning, if an earlier search could not prove that the cluster has no bucket. */
 export function describeUnknownBucket(aws: AwsClients, cluster: string): string | undefined {
-  const failure = lookupFailures.get(aws)?.get(cluster)
+  const failure = lookupFailures.get(aws.policy)?.get(cluster)
   if (!failure) return undefined
   return isDenied(failure)
     ? `${cluster} seems to have a bucket, which this role may not delete: ${firstLineOf(failure)}. Give the role the current policies/teardown.json or policies/sweep.json, and run ${step('teardown')} again`
@@ -75,11 +79,11 @@ export function describeUnknownBucket(aws: AwsClients, cluster: string): string 
 
 /** The clusters whose bucket S3 has listed, but whose tags could not be read. */
 export const clustersWithUnknownBucket = (aws: AwsClients): string[] =>
-  (listed.get(aws) ?? []).filter((cluster) => lookupFailures.get(aws)?.has(cluster))
+  (listed.get(aws.policy) ?? []).filter((cluster) => lookupFailures.get(aws.policy)?.has(cluster))
 
 /** For a sweep, whose warnings nobody reads: an error if an earlier search has shown a bucket that it could not read. */
 export function unknownBucketError(aws: AwsClients, cluster: string): UserError | undefined {
-  const cause = lookupFailures.get(aws)?.get(cluster)
+  const cause = lookupFailures.get(aws.policy)?.get(cluster)
   if (!cause || !(isDenied(cause) || clustersWithUnknownBucket(aws).includes(cluster))) return undefined
   return new UserError(
     `the bucket of ${cluster} remains, because its tags could not be read: ${firstLineOf(cause)}`,

@@ -1,3 +1,4 @@
+import { needingOnlyEc2 } from '../../context/needing-only-ec2.ts'
 import { type ContextIo, openContext } from '../../context/open-context.ts'
 import type { Settings } from '../../decisions/settings/settings.ts'
 import { allNodes } from '../../decisions/state/nodes.ts'
@@ -31,7 +32,7 @@ export async function describeLoss(
   const { 'cluster-name': clusterName, 'aws-region': awsRegion } = inputs
   try {
     const context = openContext({ clusterName, awsRegion }, io)
-    const { aws } = context
+    const aws = needingOnlyEc2({ aws: context.aws, cluster: clusterName })
     await assertSameCluster(aws, clusterName, io)
     const [machines, { view }] = await Promise.all([context.nodes(), surveyCluster(aws, clusterName)])
     // The deletion will be refused.
@@ -43,7 +44,7 @@ export async function describeLoss(
         ? `${clusterName} has ${pluralize(nodes.length, 'machine')} and expires in ${pluralize(Math.floor(days), 'day')}.`
         : undefined
     if (!withData) return { lifetime }
-    return { lifetime, data: await describeData({ ...context, cluster: clusterName }, nodes.length > 0) }
+    return { lifetime, data: await describeData({ ...context, aws, cluster: clusterName }, nodes.length > 0) }
   } catch (error) {
     return withData ? { data: `What ${clusterName} holds is unknown: ${firstLineOf(error)}` } : {}
   }

@@ -5,11 +5,9 @@ import { findInstances } from '../../platform/aws/instances.ts'
 import type { Leftover, Search } from '../../platform/aws/leftover.ts'
 import { describeError, hintOf, messageOf, UserError } from '../../runtime/errors.ts'
 import { pluralize } from '../../runtime/pluralize.ts'
-import { kindsWithoutBuckets } from './all-kinds.ts'
-import { balancers, classicBalancers } from './balancer-leftovers.ts'
+import { chargedKinds, kindsWithoutBuckets } from './all-kinds.ts'
 import type { Kind } from './kind.ts'
-import { volumes } from './machines.ts'
-import { endpoints } from './network.ts'
+import { machines } from './machines.ts'
 
 export interface Found {
   readonly kind: Kind
@@ -98,13 +96,11 @@ export async function tagFound(aws: AwsClients, found: readonly Found[], tags: T
   if (failures.length) throw new AggregateError(failures)
 }
 
-const CHARGED = [balancers, classicBalancers, endpoints, volumes]
-
 /** Whether any of a cluster's resources costs money. Machines that are shutting down don't, and neither do the user's own. */
 export const isCharged = async (
   aws: Context['aws'],
   cluster: string,
   found: readonly Found[],
 ): Promise<boolean> =>
-  found.some(({ kind, resources }) => CHARGED.includes(kind) && resources.length) ||
+  found.some(({ kind, resources }) => kind !== machines && chargedKinds.includes(kind) && resources.length) ||
   (await findInstances(aws.ec2, { cluster })).length > 0

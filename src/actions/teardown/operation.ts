@@ -1,15 +1,16 @@
 import { assertOwner, ClusterOwnedError } from '../../context/assert-owner.ts'
 import type { Context } from '../../context/context.ts'
 import { openAccount } from '../../context/open-context.ts'
-import { withLease } from '../../context/with-lease.ts'
 import type { Settings } from '../../decisions/settings/settings.ts'
 import { doubtMarkdown } from '../../decisions/state/doubt.ts'
 import { findSaves } from '../../features/saves/saves.ts'
 import { assertSameCluster, ClusterReplacedError } from '../../phases/assert-same-cluster.ts'
 import { describeMissingCluster } from '../../phases/known-clusters.ts'
 import { optionalClients } from '../../platform/aws/call-options.ts'
+import type { AwsClients } from '../../platform/aws/clients.ts'
 import { describeFailedCall, isUnexpectedRefusal, warnOfFallback } from '../../platform/aws/fallback.ts'
 import { newScan, type RegionScan } from '../../platform/aws/region-scan.ts'
+import { startCancelDeadline } from '../../platform/github/cancel-deadline.ts'
 import { readJobId } from '../../platform/github/job-records.ts'
 import type { ActionIo } from '../../runtime/define-action.ts'
 import { firstLineOf } from '../../runtime/errors.ts'
@@ -18,6 +19,7 @@ import { step } from '../../runtime/next-step.ts'
 import { awaitEarlierVerifications } from '../verify-ha/finish-verification.ts'
 import { listResidue } from './find-resources.ts'
 import { warnAboutRemains } from './remains.ts'
+import { teardownUnderLease } from './teardown-under-lease.ts'
 import { teardownUnlessKept } from './teardown-unless-kept.ts'
 
 type DownInputs = Pick<
@@ -39,6 +41,7 @@ export async function runTeardown(
   const context = { ...openAccount(region, io, { timeout }), cluster, log }
   const spec = { clusterName: cluster, clusterOwner: options['cluster-owner'] }
   const owned = { ...context, spec, env: io.env }
+  if (options['job-status'] === 'cancelled') startCancelDeadline(io, options['job-status'])
   await assertOwner(owned)
   if (options['job-status'] !== 'cancelled')
     await awaitEarlierVerifications(cluster, { ...io, log }).catch((error: unknown) => {
@@ -49,36 +52,23 @@ export async function runTeardown(
   const reason = { because: 'named', by: 'cluster-name' } as const
   // The scan reads nothing until the first search, which runs under the lease.
   const scan = newScan()
-  const remove = async (held: AbortSignal) => {
-    // Under the lease, as the name may change hands while this run waits for it.
-    await assertOwner(owned)
-    await assertSameCluster(context.aws, cluster, { asOf: io.asOf, mayLackMachines: true, scan })
-    return teardownUnlessKept({
-      ...context,
-      scan,
-      signal: held,
-      timeout,
-      reason,
-      protect,
-      onlyOwn,
-      keepExisting,
-      dryRun,
-    })
+  const check = async (aws: AwsClients) => {
+    await assertOwner({ ...owned, aws })
+    await assertSameCluster(aws, cluster, { asOf: io.asOf, mayLackMachines: true, scan })
   }
+  const deletion = { ...context, scan, timeout, reason, protect, onlyOwn, keepExisting, dryRun }
   // A job that has asked for a cluster itself is no cleanup job: it runs beside the job that holds the lease,
   // and may just have been refused.
   const isCleanup = readJobId(io.env) === undefined
   const { residue, removed, doubtful } = await (dryRun
-    ? remove(signal)
-    : withLease(
-        context,
-        { onBusy: options['on-busy'], timeout, idleSeconds: 0, deletes: true, isCleanup },
-        remove,
-      ).catch(async (error: unknown) => {
-        if (!(error instanceof ClusterReplacedError || error instanceof ClusterOwnedError))
-          await warnAboutRemains(context, error)
-        throw error
-      }))
+    ? check(context.aws).then(() => teardownUnlessKept(deletion))
+    : teardownUnderLease(deletion, { onBusy: options['on-busy'], isCleanup }, check).catch(
+        async (error: unknown) => {
+          if (!(error instanceof ClusterReplacedError || error instanceof ClusterOwnedError))
+            await warnAboutRemains(context, error)
+          throw error
+        },
+      ))
   if (!listResidue(removed).length && !listResidue(residue).length)
     log.notice(await describeMissingCluster(context.aws, cluster, scan), OUTCOME)
   await reportSaves(context, cluster, scan)

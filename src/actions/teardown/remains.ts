@@ -12,6 +12,7 @@ import { credentialFault } from '../../platform/aws/errors.ts'
 import { findInstances, type TaggedInstance } from '../../platform/aws/instances.ts'
 import { volumesBy } from '../../platform/aws/leftovers.ts'
 import { migrateView } from '../../platform/aws/migrate-view.ts'
+import { skipOutages } from '../../platform/aws/skip-outages.ts'
 import { failuresOf, UserError } from '../../runtime/errors.ts'
 import { balancers, classicBalancers } from './balancer-leftovers.ts'
 import {
@@ -39,9 +40,10 @@ export interface Attempt {
 
 /** Reads what is left of a cluster that was not deleted, with a line for each resource in `names`. Never throws. */
 export async function findRemains(
-  context: RemainsContext,
+  given: RemainsContext,
   { error, before = [] }: Attempt = {},
 ): Promise<Remains & { readonly names: readonly string[]; readonly byKind: NamesByKind }> {
+  const context = { ...given, aws: skipOutages(given.aws, ['elb', 'iam', 'ssm']) }
   const { aws, cluster } = context
   const scope = await tryFindScope({ ...context, scan: undefined })
   const { search, record } = scope

@@ -5,7 +5,7 @@ import {
 } from '../../context/teardown-context.ts'
 import { currentCloud } from '../../platform/aws/cloud.ts'
 import type { Blocker } from '../../platform/aws/dependents.ts'
-import { credentialFault } from '../../platform/aws/errors.ts'
+import { credentialFault, isRetryable } from '../../platform/aws/errors.ts'
 import { errorHint } from '../../platform/aws/explain-error.ts'
 import { hasOurTag, type Leftover, type Search } from '../../platform/aws/leftover.ts'
 import { updatedScan } from '../../platform/aws/region-scan.ts'
@@ -29,6 +29,7 @@ export async function removeAll(
   context: Deletion,
   search: Search,
   blockers: readonly Blocker[],
+  kinds: readonly Kind[] = allKinds,
 ): Promise<Removed> {
   const blocked = new Set(blockers.flatMap(({ blocks }) => blocks))
   // Kubernetes may have created more since the first scan, but no parameters.
@@ -37,7 +38,7 @@ export async function removeAll(
   const removals: KindRemoval[] = []
   const findExpired = () =>
     removals.flatMap(({ failures }) => failures).find((failure) => credentialFault((failure as Error).cause))
-  for (const { kind, heldBy = [], after = [] } of deletionSteps) {
+  for (const { kind, heldBy = [], after = [] } of deletionSteps.filter((one) => kinds.includes(one.kind))) {
     const earlier = [...started]
     const endOf = (other: Kind) => earlier.findLast((step) => step.kind === other)?.ended
     const holders = Promise.all(heldBy.map(endOf))
@@ -75,8 +76,9 @@ interface StartedStep {
   readonly ended: Promise<KindRemoval>
 }
 
+/** A kind that an outage has hidden counts as staying: a wait for what it holds would only follow the wait for its service. */
 const stays = ({ resources, stuck, failures }: KindRemoval): boolean =>
-  stuck.length > 0 || (resources.length > 0 && failures.length > 0)
+  stuck.length > 0 || (resources.length > 0 && failures.length > 0) || failures.some(isRetryable)
 
 /**
  * Whether the roles must stay, because something that Kubernetes has created does: a sweep finds that only through a resource with our tag,

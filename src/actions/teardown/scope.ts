@@ -37,9 +37,14 @@ const KINDS = [balancers, classicBalancers, targetGroups, securityGroups, volume
 /**
  * Decides what a deletion searches for. Changes nothing.
  * @param asksFor whether a doubt about this resource is worth a question to a server, which may take 20 s
+ * @param proven what this run has already proven to be the cluster's, and may have failed to record
  * @throws if EC2 can't list machines
  */
-export async function findScope(context: ScopeContext, asksFor = (_: Leftover) => true): Promise<Scope> {
+export async function findScope(
+  context: ScopeContext,
+  asksFor = (_: Leftover) => true,
+  proven: readonly string[] = [],
+): Promise<Scope> {
   const { aws, cluster, scan = newScan() } = context
   const byName = { cluster, fromKubernetes: true, scan }
   const failures: unknown[] = []
@@ -58,7 +63,7 @@ export async function findScope(context: ScopeContext, asksFor = (_: Leftover) =
   failures.push(...failedSearches.map(({ failure }) => failure), ...errors.filter(isRetryable))
   // Without target groups it is unknown whom a load balancer serves.
   const admitted = failedSearches.some(({ kind }) => kind === targetGroups) ? [] : read.footprint.admitted
-  const inAws = { ...read.footprint, admitted, recorded: record.ids }
+  const inAws = { ...read.footprint, admitted, recorded: [...record.ids, ...proven] }
   // With `hasAnswered`, a security group is no proof, so a server is also asked about what only a group connects to the cluster.
   const byAws = decideOwners(resources, { ...inAws, hasAnswered: true })
   const unproven = resources.filter(

@@ -1,5 +1,6 @@
 import type { LeaseContext } from '../../context/acquire-lease.ts'
 import { permitDeletion, permitExpiry } from '../../context/destroy.ts'
+import { needingOnlyEc2 } from '../../context/needing-only-ec2.ts'
 import type { Permitted, TeardownContext } from '../../context/teardown-context.ts'
 import { describeRemains } from '../../decisions/failures/remaining-costs.ts'
 import { viewOf } from '../../decisions/state/cluster-view.ts'
@@ -7,16 +8,18 @@ import { isSameRun } from '../../decisions/state/lease.ts'
 import { timeTag } from '../../decisions/state/tags.ts'
 import { keptByRun } from '../../phases/lifetime/hold.ts'
 import { LIFECYCLES } from '../../phases/machine-lifecycle.ts'
+import type { AwsClients } from '../../platform/aws/clients.ts'
+import { isSkipped } from '../../platform/aws/outages.ts'
 import { newScan } from '../../platform/aws/region-scan.ts'
 import { isByHand } from '../../platform/github/run-identity.ts'
-import { firstLineOf, throwAll } from '../../runtime/errors.ts'
+import { failuresOf, firstLineOf, throwAll } from '../../runtime/errors.ts'
 import { parameters } from './access.ts'
 import { isOwnedBy, otherRuns, workedBefore } from './cluster-owner.ts'
 import { type FailedSearch, type Found, namesByKind, tagFound, tryFindAll } from './find-resources.ts'
 import { findRemains } from './remains.ts'
-import { planTeardown, type Teardown, teardown } from './teardown.ts'
+import { beginTeardown, planTeardown, type Teardown, teardown } from './teardown.ts'
 
-type RunTeardown = TeardownContext &
+export type RunTeardown = TeardownContext &
   Pick<LeaseContext, 'run'> & {
     /** Whether to keep a cluster that another run created, unless this run has taken it over. */
     readonly onlyOwn: boolean
@@ -33,25 +36,46 @@ type RunTeardown = TeardownContext &
  */
 export async function teardownUnlessKept(given: RunTeardown): Promise<Teardown> {
   const context = { scan: newScan(), ...given }
-  const { aws, cluster, dryRun, log, onlyOwn, keepExisting, run, scan } = context
+  const { cluster, dryRun, log, onlyOwn, keepExisting, run } = context
   // Outside of a workflow there is no earlier step that could hold the cluster.
   if (isByHand(run) && !onlyOwn && !keepExisting && !dryRun) return teardown(context)
-  // A failed search must not stop the deletion of machines; teardown reports it.
-  const { found, failedSearches } = await tryFindAll(aws, { cluster, scan })
-  const reason = holdReason(context, found) ?? ownerReason(context, found, failedSearches)
+  const { found, reason } = await decideToKeep(context, needingOnlyEc2(context)).catch((error: unknown) => {
+    // Only the service that is down can tell whose cluster this is.
+    if (failuresOf(error).some(isSkipped)) return decideToKeep(context, context.aws)
+    throw error
+  })
   if (reason !== undefined) {
     log.notice(
       `${cluster} stays: ${reason}. ${describeRemains(await findRemains(context), context.clock.now())}`,
     )
     return { residue: namesByKind(found), removed: {}, doubtful: [] }
   }
-  const endsWithJob = context.leavesRestToSweep || isCreatedByWorkflow(context, found)
-  const permitted = { ...context, endsWithJob, permit: await permitDeletion(context) }
+  const permitted = await permit(context, found)
   if (dryRun) {
     for (const lifecycle of LIFECYCLES) await lifecycle.planHandBack?.(context)
     return planTeardown(permitted)
   }
   return context.leavesRestToSweep ? teardownExpired(permitted, found) : teardown(permitted)
+}
+
+/** The part of `teardownUnlessKept` that waits only for EC2. @returns undefined if the cluster is kept */
+export async function beginUnlessKept(given: RunTeardown) {
+  const context = { ...given, scan: newScan() }
+  const { found, reason } = await decideToKeep(context, needingOnlyEc2(context))
+  if (reason !== undefined) return undefined
+  const permitted = await permit(context, found)
+  return { permitted, begun: await beginTeardown(permitted) }
+}
+
+async function decideToKeep(context: RunTeardown, aws: AwsClients) {
+  // A failed search must not stop the deletion of machines; teardown reports it.
+  const { found, failedSearches } = await tryFindAll(aws, { cluster: context.cluster, scan: context.scan })
+  return { found, reason: holdReason(context, found) ?? ownerReason(context, found, failedSearches) }
+}
+
+async function permit(context: RunTeardown, found: readonly Found[]): Promise<Permitted> {
+  const endsWithJob = context.leavesRestToSweep || isCreatedByWorkflow(context, found)
+  return { ...context, endsWithJob, permit: await permitDeletion(context) }
 }
 
 /**

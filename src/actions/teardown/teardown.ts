@@ -1,4 +1,5 @@
 import { permitDeletion } from '../../context/destroy.ts'
+import { needingOnlyEc2 } from '../../context/needing-only-ec2.ts'
 import { reportCaller } from '../../context/open-context.ts'
 import {
   type Deletion,
@@ -9,10 +10,8 @@ import {
 } from '../../context/teardown-context.ts'
 import { type Doubtful, describeDoubt, doubtWarnings } from '../../decisions/state/doubt.ts'
 import { isPersistentVolume } from '../../decisions/state/retention.ts'
-import { LIFECYCLES } from '../../phases/machine-lifecycle.ts'
 import type { Blocker } from '../../platform/aws/dependents.ts'
 import { awsCode, isRetryable } from '../../platform/aws/errors.ts'
-import type { TaggedInstance } from '../../platform/aws/instances.ts'
 import { hasOurTag, type Leftover, type Search } from '../../platform/aws/leftover.ts'
 import { newScan } from '../../platform/aws/region-scan.ts'
 import { compact } from '../../runtime/compact.ts'
@@ -20,13 +19,13 @@ import { firstLineOf, throwAll, UserError } from '../../runtime/errors.ts'
 import { OUTCOME } from '../../runtime/events.ts'
 import { step } from '../../runtime/next-step.ts'
 import { allKinds } from './all-kinds.ts'
+import { type BegunDeletion, beginDeletion, catchUp, provenIds } from './begin-deletion.ts'
 import { buckets, describeUnknownBucket, unknownBucketError } from './buckets.ts'
-import { findDependents } from './dependents.ts'
-import { type Clues, findDoubtful, reportForeign } from './doubtful.ts'
+import { findDoubtful, reportForeign } from './doubtful.ts'
 import { type Found, findAll, listResidue, type NamesByKind, namesByKind } from './find-resources.ts'
 import { findForeignBalancers } from './foreign-balancers.ts'
 import { resourceIds } from './kind.ts'
-import { assertUnlocked, findObstacle, terminateUnchecked } from './locks.ts'
+import { assertUnlocked, findObstacle } from './locks.ts'
 import { deleteRecord, recordDeletion } from './record-deletion.ts'
 import { findLeftovers, hasLateMachine, type Removed, removeAll } from './remove-all.ts'
 import { markRetained, withoutRetained } from './retained-volumes.ts'
@@ -50,12 +49,16 @@ export async function teardown(given: TeardownContext | Permitted, onStart?: () 
   void reportCaller(given).catch(() => undefined)
   const scanned = { scan: newScan(), ...given }
   const context = { ...scanned, permit: 'permit' in given ? given.permit : await permitDeletion(scanned) }
-  const prepared = await prepareDeletion(context, await fetchScope(context))
-  return removeCluster(context, prepared, {
-    onStart,
-    onDoubt: (doubtful) => warnAboutDoubtful(context, doubtful),
-  })
+  return finishTeardown(context, await beginTeardown(context, onStart))
 }
+
+/** The first half of `teardown`, which waits only for EC2. */
+export const beginTeardown = async (context: Permitted, onStart?: () => void): Promise<BegunDeletion> =>
+  beginDeletion(context, await fetchScope({ ...context, aws: needingOnlyEc2(context) }), onStart)
+
+/** The second half of `teardown`. */
+export const finishTeardown = (context: Permitted, begun: BegunDeletion): Promise<Teardown> =>
+  finishDeletion(context, begun, (doubtful) => warnAboutDoubtful(context, doubtful))
 
 export function warnAboutDoubtful(
   { log }: Pick<TeardownContext, 'log'>,
@@ -100,47 +103,26 @@ export async function planTeardown(context: Permitted): Promise<Teardown> {
   return { removed, residue: {}, doubtful }
 }
 
-type PreparedDeletion = Clues & {
-  readonly unchecked: readonly TaggedInstance[]
-}
-
 /**
- * Does what needs the cluster's machines: restores the user's own, and reads what can't be found out after the deletion.
- * @throws UserError before anything is deleted, if a protection or a machine that is offline would stop the deletion
+ * Deletes what `beginDeletion` has left, and checks that nothing remains.
+ * @param onDoubt gets what stays in doubt, also if the deletion fails
  */
-export async function prepareDeletion(context: Permitted, scope: Scope): Promise<PreparedDeletion> {
-  const unchecked = await assertUnlocked(context, scope)
-  for (const lifecycle of LIFECYCLES) await lifecycle.handBack?.(context)
-  return { scope, unchecked, untagged: await untaggedVolumes(context, scope.search) }
-}
-
-interface Observer {
-  readonly onStart?: (() => void) | undefined
-  /** Gets what stays in doubt, also if the deletion fails. */
-  readonly onDoubt: (doubtful: readonly Doubtful[]) => void
-}
-
-/** Deletes a cluster as `teardown` does, but leaves the warnings about doubtful resources to the caller. */
-export async function removeCluster(
+export async function finishDeletion(
   permitted: Permitted,
-  { scope, unchecked, untagged }: PreparedDeletion,
-  { onStart, onDoubt }: Observer,
+  begun: BegunDeletion,
+  onDoubt: (doubtful: readonly Doubtful[]) => void,
 ): Promise<Teardown> {
+  const {
+    scope,
+    untagged,
+    dependents,
+    foreign,
+    record,
+    early = [],
+  } = begun.early ? await catchUp(permitted, begun) : begun
   const context = withDeadline(permitted)
   const { search } = scope
-  // These are recorded, because without its machines the cluster can no longer say which volumes may be deleted.
-  const proven = resourceIds(
-    scope.ours.filter(
-      (one) => (!hasOurTag(one) || isPersistentVolume(one)) && !search.except?.includes(one.id),
-    ),
-  )
-  await terminateUnchecked(context, unchecked)
-  onStart?.()
-  const [dependents, foreign, record] = await Promise.all([
-    findDependents(context, search),
-    findForeignBalancers(context, search),
-    recordDeletion(context, scope, proven),
-  ])
+  const proven = provenIds(scope)
   const remove = async () => {
     const { left, found, failures } = await deleteInRounds(context, search, dependents)
     await markRetained(context, scope).catch((error: unknown) => failures.push(error))
@@ -152,7 +134,7 @@ export async function removeCluster(
     if (isUndecided) failures.push(undecidedError(context, scope))
     else if (!created.length && !left.some(({ resources }) => resources.some(isPersistentVolume)))
       await deleteRecord(context, record).catch((error: unknown) => failures.push(error))
-    return { left, found, failures }
+    return { left, found: [...early, ...found], failures }
   }
   const [removal] = await Promise.allSettled([remove()])
   // In the cluster's own VPC foreign load balancers block the deletion, and are reported with the other blockers.

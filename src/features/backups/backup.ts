@@ -21,6 +21,7 @@ export const backup: Operation<BackupInputs, Plan, 'backup' | 'objects'> = {
   tolerates: ['removal', 'drill', 'settings'],
   reportsCluster: false,
   sharesCluster: true,
+  keepsRoles: true,
   prepare: inheritBackupKeep,
   async plan(context, inputs) {
     assertOneDestination(context, inputs['on-server'])

@@ -12,6 +12,7 @@ export const load: Operation<Parsed, Plan & { sources: readonly ImageSource[] }>
   tolerates: ['removal', 'drill', 'settings'],
   reportsCluster: false,
   sharesCluster: true,
+  keepsRoles: true,
   plan: async (context) => ({ steps: [], sources: await openImages(context) }),
   work: ({ sources }) => ({
     phases: [

@@ -21,6 +21,7 @@ import { isEnding } from '../../platform/aws/instances.ts'
 import { migrateView } from '../../platform/aws/migrate-view.ts'
 import { newScan, type RegionScan } from '../../platform/aws/region-scan.ts'
 import { readSettings } from '../../platform/aws/settings.ts'
+import { ignoreSkipped } from '../../platform/aws/skip-outages.ts'
 import { findBalancer } from '../../platform/machines/find-machines.ts'
 import { batches } from '../../runtime/batches.ts'
 import { step } from '../../runtime/next-step.ts'
@@ -84,7 +85,7 @@ async function describe(context: Region, cluster: SurveyedCluster): Promise<List
   const [byName, { servers, agents, versions, applied }, settings, spent, hold] = await Promise.all([
     tryFindAll(aws, { cluster: name }, unlistedKinds),
     nodesOf(context, cluster),
-    ignoreErrors(['AccessDenied'], readSettings(aws.ssm, name)),
+    ignoreErrors(['AccessDenied'], readSettings(aws.ssm, name)).catch(ignoreSkipped),
     costSoFar(context, name, { instances, balancers: ownBalancers(cluster), hasEndpoints }),
     findUnlistedHold(context, cluster, context.unlisted),
   ])
@@ -110,7 +111,7 @@ async function describe(context: Region, cluster: SurveyedCluster): Promise<List
     topology:
       typeof topology === 'string'
         ? topology
-        : guessTopology(nodes, (await findBalancer(aws, name)) !== undefined),
+        : guessTopology(nodes, (await findBalancer(aws, name).catch(ignoreSkipped)) !== undefined),
     servers: servers.length,
     agents: agents.length,
     notRunning: nodes.filter(({ state }) => state !== 'running').length,
@@ -158,7 +159,9 @@ async function warnAboutAge(
 /** The machines, and the versions that run on them. If no API server answers, the tag of the first server is used. */
 async function nodesOf(context: ListContext, { name: cluster, instances }: SurveyedCluster) {
   const inEc2 = instances.flatMap((instance) => (isEnding(instance) ? [] : (instance.node ?? [])))
-  const found = clusterNodes(inEc2.length ? inEc2 : await ownMachines.find(context.aws, cluster))
+  const found = clusterNodes(
+    inEc2.length ? inEc2 : ((await ownMachines.find(context.aws, cluster).catch(ignoreSkipped)) ?? []),
+  )
   const applied = await askApplied(context, found.servers, { withVersions: true })
   if (!applied.length && found.servers.some(({ state }) => state === 'running'))
     context.log.warning(

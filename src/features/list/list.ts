@@ -5,6 +5,7 @@ import type { Settings } from '../../decisions/settings/settings.ts'
 import { tagKeys } from '../../decisions/state/tags.ts'
 import { parseS3Url, type S3Location, s3Url } from '../../decisions/values/s3-url.ts'
 import { newScan, type RegionScan } from '../../platform/aws/region-scan.ts'
+import { skipOutages } from '../../platform/aws/skip-outages.ts'
 import type { ActionIo } from '../../runtime/define-action.ts'
 import { firstLineOf } from '../../runtime/errors.ts'
 import { listBackups } from '../backups/list-backups.ts'
@@ -32,7 +33,12 @@ export async function runList(
   const { log } = io
   const context = openAccount(given, io)
   const folder = parseS3Url(backups ?? '')
-  const lists = folder ? await findBackupList(context, folder, io) : await findClusterLists(context, io)
+  const lists = folder
+    ? await findBackupList(context, folder, io)
+    : await findClusterLists(
+        { ...context, aws: skipOutages(context.aws, ['elb', 'iam', 's3', 'ssm', 'sts']) },
+        io,
+      )
   for (const line of lists.flatMap((list) => ['', ...listLines(list)]).slice(1)) log.info(line)
   if (lists.length) await io.summary(lists.map(listMarkdown).join('\n\n'))
 }

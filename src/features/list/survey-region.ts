@@ -1,13 +1,14 @@
 import { hybridNodes, parameters, roles } from '../../actions/teardown/access.ts'
 import { allKinds } from '../../actions/teardown/all-kinds.ts'
 import { classicBalancers } from '../../actions/teardown/balancer-leftovers.ts'
-import { type Found, tryFindAll } from '../../actions/teardown/find-resources.ts'
+import { type FailedSearch, type Found, tryFindAll } from '../../actions/teardown/find-resources.ts'
 import type { Kind } from '../../actions/teardown/kind.ts'
 import { machines } from '../../actions/teardown/machines.ts'
 import type { Context } from '../../context/context.ts'
 import { isDeletionRecord, names, OWN_PATH, roleNames } from '../../decisions/state/names.ts'
 import { tagKeys, timeOfTag } from '../../decisions/state/tags.ts'
 import { ANY_STATE, findInstances, isEnding, type TaggedInstance } from '../../platform/aws/instances.ts'
+import { isSkipped } from '../../platform/aws/outages.ts'
 import { listOwnParameters } from '../../platform/aws/parameters.ts'
 import type { RegionScan } from '../../platform/aws/region-scan.ts'
 import { leftoverOfInstance } from '../../platform/aws/survey.ts'
@@ -66,9 +67,10 @@ export async function surveyRegion(
     tryFindAll(aws, { scan }, others),
     tryFindAll(aws, { scan, except }, [parameters, roles]),
   ])
-  for (const { kind, failure } of searches.flatMap(({ failedSearches }) => failedSearches))
-    if (kind === parameters)
-      log.warning(`could not list clusters without EC2 machines: ${firstLineOf(failure.cause)}`)
+  warnAboutUnlisted(
+    log,
+    searches.flatMap(({ failedSearches }) => failedSearches),
+  )
 
   const existing = instances.filter(({ state }) => state !== 'terminated').map(leftoverOfInstance)
   const all = [{ kind: machines, resources: existing }, ...searches.flatMap(({ found }) => found)].flatMap(
@@ -87,4 +89,16 @@ export async function surveyRegion(
       const unlistedKinds = live.has(name) ? unlistedOfLive : [roles, hybridNodes]
       return { name, found, instances: instancesOfCluster.get(name) ?? [], unlistedKinds, createdAt }
     })
+}
+
+/** A role that only lists clusters may not read most kinds, which is not worth a warning. */
+function warnAboutUnlisted(log: Context['log'], failed: readonly FailedSearch[]): void {
+  for (const { kind, failure } of failed)
+    if (kind === parameters)
+      log.warning(`could not list clusters without EC2 machines: ${firstLineOf(failure.cause)}`)
+  const skipped = failed.filter(({ failure }) => isSkipped(failure)).map(({ kind }) => kind.name)
+  if (skipped.length)
+    log.warning(
+      `could not list ${skipped.join(', ')}, so the list may lack costs, holds, and clusters without machines`,
+    )
 }

@@ -10,6 +10,7 @@ import {
   type OwnMachine,
 } from '../../platform/aws/hybrid-nodes.ts'
 import { findInstances } from '../../platform/aws/instances.ts'
+import { isSkipped } from '../../platform/aws/outages.ts'
 import { findSecurityGroups } from '../../platform/aws/security-groups.ts'
 import { nodeFailure } from '../../platform/nodes/node-failure.ts'
 import type { NodeAddress, Outcome } from '../../platform/nodes/node-runner.ts'
@@ -123,6 +124,8 @@ async function findMachinesToRestore(context: Permitted): Promise<OwnMachine[]> 
     return await findOwnMachines(aws.ssm, cluster)
   } catch (cause) {
     signal.throwIfAborted()
+    // The deletion asks again once it has terminated the instances.
+    if (isSkipped(cause)) throw cause
     // Only a cluster in EC2 has security groups, and they outlast its instances and its load balancer.
     const [instances, groups, activations] = await Promise.all([
       findInstances(aws.ec2, { cluster }),

@@ -41,6 +41,7 @@ const save: Operation<SaveInputs, Plan, SaveOutput> = {
   // An earlier run may have saved the cluster, and been interrupted while deleting it.
   mayBeMissing: true,
   reportsCluster: false,
+  keepsRoles: true,
   async plan(context, inputs) {
     await assertReplaceable(context, inputs.as)
     if (inputs.then === 'delete') await assertDeletable(deletionOf(context))

@@ -1,4 +1,6 @@
 import { allKinds } from '../../actions/teardown/all-kinds.ts'
+import { beginDeletion } from '../../actions/teardown/begin-deletion.ts'
+import { skippingBuckets } from '../../actions/teardown/buckets.ts'
 import {
   type FailedSearch,
   type NamesByKind,
@@ -10,7 +12,7 @@ import { findHold, tryFindHold } from '../../actions/teardown/holds.ts'
 import { findObstacle } from '../../actions/teardown/locks.ts'
 import { findRemains, isKept, warnAboutRemains } from '../../actions/teardown/remains.ts'
 import type { Scope } from '../../actions/teardown/scope.ts'
-import { fetchScope, planDoubtful, prepareDeletion, removeCluster } from '../../actions/teardown/teardown.ts'
+import { fetchScope, finishDeletion, planDoubtful } from '../../actions/teardown/teardown.ts'
 import type { LeaseContext } from '../../context/acquire-lease.ts'
 import { permitDeletion, permitExpiry, type Reason } from '../../context/destroy.ts'
 import { runPhase } from '../../context/phase.ts'
@@ -114,7 +116,7 @@ async function sweepOne(
 ): Promise<SweptCluster | undefined> {
   const { aws, clock, dryRun } = context
   const scan = newScan()
-  const { found, failedSearches } = await tryFindAll(aws, { cluster: name, scan }, allKinds)
+  const { found, failedSearches } = await tryFindAll(skippingBuckets(aws), { cluster: name, scan }, allKinds)
   const record = { kind: { name: 'records' }, resources: listed.filter(({ id }) => isDeletionRecord(id)) }
   const cluster = await migrateView(aws, viewOf(name, [...found, record]))
   const { exists, isProtected } = cluster
@@ -294,7 +296,7 @@ async function deleteCluster(
       if (held) return held
       const onDoubt = (found: readonly Doubtful[]) => results.doubtful.push(...found)
       const { removed, doubtful } = await runPhase(`teardown ${cluster}`, permitted, async (phase) =>
-        removeCluster(phase, await prepareDeletion(phase, scope), { onDoubt }),
+        finishDeletion(phase, await beginDeletion(phase, scope), onDoubt),
       )
       return { ...result, resourceNames: removed, removed: true, doubtful }
     })

@@ -1,6 +1,11 @@
 import { hybridNodes } from '../../actions/teardown/access.ts'
 import { allKinds } from '../../actions/teardown/all-kinds.ts'
-import { buckets, clustersWithUnknownBucket, unknownBucketError } from '../../actions/teardown/buckets.ts'
+import {
+  buckets,
+  clustersWithUnknownBucket,
+  skippingBuckets,
+  unknownBucketError,
+} from '../../actions/teardown/buckets.ts'
 import { isOfAnyCluster } from '../../actions/teardown/doubtful.ts'
 import { tryFindAll } from '../../actions/teardown/find-resources.ts'
 import { warnAboutDoubtful } from '../../actions/teardown/teardown.ts'
@@ -59,7 +64,7 @@ export async function sweep(context: SweepContext): Promise<Sweep> {
   if (context.unwanted?.length) return await deleteSaves(context)
   // Hybrid nodes can only be listed by cluster.
   const kinds = allKinds.filter((kind) => kind !== hybridNodes)
-  const { found, failedSearches } = await tryFindAll(context.aws, {}, kinds)
+  const { found, failedSearches } = await tryFindAll(skippingBuckets(context.aws), {}, kinds)
   if (found.every(({ kind }) => kind === buckets)) throw failedSearches[0]?.failure
   const results: SweepResults = {
     failures: failedSearches.map(({ failure }) => failure),
@@ -67,12 +72,15 @@ export async function sweep(context: SweepContext): Promise<Sweep> {
     leases: [],
     doubtful: [],
   }
-  const limit = await findStackTags(context.aws, 'main').then(ageLimitOf, (error: unknown) => {
-    context.log.warning(
-      `only tags decide in this sweep, because its role could not be read: ${firstLineOf(error)}`,
-    )
-    return undefined
-  })
+  const limit = await findStackTags(skippingBuckets(context.aws), 'main').then(
+    ageLimitOf,
+    (error: unknown) => {
+      context.log.warning(
+        `only tags decide in this sweep, because its role could not be read: ${firstLineOf(error)}`,
+      )
+      return undefined
+    },
+  )
   const resources = found.flatMap((one) => one.resources)
   const swept = await Promise.all(
     clustersIn(resources).map(async ({ name }) => {

@@ -50,6 +50,7 @@ export const upgradePlanner: Planner<UpgradeOptions, UpgradeRunPlan> = {
   name: 'upgrade',
   finishes: ['settings'],
   restarts: true,
+  keepsRoles: true,
   async plan(context, options) {
     const { log, spec } = context
     const nodes = await readSurvivingNodes(context)

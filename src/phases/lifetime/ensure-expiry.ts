@@ -12,6 +12,7 @@ import { allNodes, type ClusterNode, idsOf } from '../../decisions/state/nodes.t
 import { type Tags, timeTag } from '../../decisions/state/tags.ts'
 import { tagHybridNode } from '../../platform/aws/hybrid-nodes.ts'
 import { onlineInstances } from '../../platform/aws/managed-nodes.ts'
+import { skipOutages } from '../../platform/aws/skip-outages.ts'
 import { sourceOf } from '../../platform/machines/find-machines.ts'
 import { findApplied } from '../../platform/nodes/find-applied.ts'
 import type { Script } from '../../platform/nodes/node-runner.ts'
@@ -89,9 +90,7 @@ export async function withExpiryExtended(context: Context, work: () => Promise<v
   const over = new AbortController()
   const signal = anySignal(context.signal, over.signal)
   const margin = expiryMargin(spec.ttl) * 1000
-  const staleTimer = changes?.applied.length
-    ? findStaleTimer(await withAllHolds(context, changes.view), changes.applied)
-    : undefined
+  const staleTimer = await checkTimers(context)
   let expiresAt = await ensureExpiry(context, { view: changes?.view, staleTimer })
   // Only a step with the input `ttl` has these.
   if ((changes?.expiresAt ?? changes?.formerExpiry) === NEVER && 'ttl' in (changes?.chosen ?? {}))
@@ -118,6 +117,16 @@ export async function withExpiryExtended(context: Context, work: () => Promise<v
     over.abort()
     await watching
   }
+}
+
+/** The time of a timer that disagrees with the tags. Undefined during an outage, which may hide the hold that explains it. */
+async function checkTimers(context: Context): Promise<number | undefined> {
+  const { aws, changes, log } = context
+  if (!changes?.applied.length) return undefined
+  const view = await withAllHolds({ ...context, aws: skipOutages(aws, ['elb', 'iam']) }, changes.view)
+  if (!aws.policy.outages.hasSkipped()) return findStaleTimer(view, changes.applied)
+  log.warning('could not check whether the shutdown timers of the machines match the expiry')
+  return undefined
 }
 
 const withAllHolds = async (context: Context<ClusterRef>, view: ClusterView) =>

@@ -6,6 +6,11 @@ export interface CallOptions {
   readonly signal?: AbortSignal | undefined
   /** Set if the run can do without the call: the seconds for which it may wait for AWS. 0 allows only a few quick attempts. */
   readonly optionalSeconds?: number | undefined
+  /**
+   * Set if the run has better things to do than to wait for this call's service alone. It is asked after half a minute of failures.
+   * @returns whether the rest of AWS works, and the run may go on. The call then ends if its next attempt fails too
+   */
+  readonly maySkip?: (() => Promise<boolean>) | undefined
   /** The call writes a lease, and so can't wait until the leases are confirmed. */
   readonly writesLease?: boolean
   /** Runs before each further attempt. Its error ends the call. */

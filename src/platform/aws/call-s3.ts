@@ -41,11 +41,12 @@ interface S3State {
   readonly newUntil: Map<string, number>
 }
 
-const states = new WeakMap<AwsClients, S3State>()
+/** By the run's policy, which all variants of its clients share. */
+const states = new WeakMap<AwsClients['policy'], S3State>()
 
-function getState(aws: AwsClients): S3State {
-  const state = states.get(aws) ?? { clients: new Map(), regions: new Map(), newUntil: new Map() }
-  states.set(aws, state)
+function getState({ policy }: AwsClients): S3State {
+  const state = states.get(policy) ?? { clients: new Map(), regions: new Map(), newUntil: new Map() }
+  states.set(policy, state)
   return state
 }
 
@@ -127,8 +128,9 @@ async function send<Input extends ServiceInputTypes, Output extends ServiceOutpu
     ...(signal && { abortSignal: signal }),
     ...('Body' in command.input && { requestTimeout: UPLOAD_TIMEOUT_MS }),
   }
+  const ofPolicy = { signal, optionalSeconds, maySkip: aws.maySkipS3 }
   const sendTo = async (region: string) =>
-    withCallOptions(await s3Client(aws, region), { signal, optionalSeconds }).send(command, options)
+    withCallOptions(await s3Client(aws, region), ofPolicy).send(command, options)
   const tried = bucketRegion(aws, location.bucket)
   return sendTo(tried)
     .catch((error: Partial<S3ServiceException>) => {

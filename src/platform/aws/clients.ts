@@ -13,6 +13,7 @@ import { explainTlsError } from '../../runtime/explain-tls-error.ts'
 import { type Log, silentLog } from '../../runtime/log.ts'
 import { type Credentials, currentAccount, withRenewal } from './account.ts'
 import { refreshByAwsTime, useAwsTime } from './aws-time.ts'
+import type { CallOptions } from './call-options.ts'
 import { explainError } from './explain-error.ts'
 import { Outages } from './outages.ts'
 import { paceCalls } from './pace-calls.ts'
@@ -39,6 +40,8 @@ export interface AwsClients {
   readonly sts: STSClient
   /** For further clients of the run. */
   readonly policy: RetryPolicy
+  /** S3's clients are created on first use, and get this option for their calls. */
+  readonly maySkipS3?: CallOptions['maySkip']
   /** What is simulated, according to the latest response. Empty on AWS, and before the first call. */
   standIns(): readonly StandIn[]
 }

@@ -9,6 +9,7 @@ import type { S3Location } from '../../decisions/values/s3-url.ts'
 import { UserError } from '../../runtime/errors.ts'
 import { silentLog } from '../../runtime/log.ts'
 import { step } from '../../runtime/next-step.ts'
+import { withCallOptions } from './call-options.ts'
 import { bucketInput, callS3, loadS3, markBucketNew, type S3Context } from './call-s3.ts'
 import { awsCode, ignoreErrors } from './errors.ts'
 import { canFallBack, describeFailedCall, warnOfFallback } from './fallback.ts'
@@ -18,8 +19,12 @@ import { deleteObject, listObjects } from './s3.ts'
 import { tagList, tagsOf } from './tag-list.ts'
 
 /** Where a cluster's bucket is, if it has one. */
-export async function locateBucket({ aws }: S3Context, cluster: string): Promise<S3Location> {
-  const { account } = await callerIdentity(aws.sts)
+export async function locateBucket(
+  { aws, optionalSeconds }: S3Context,
+  cluster: string,
+): Promise<S3Location> {
+  const sts = optionalSeconds === undefined ? aws.sts : withCallOptions(aws.sts, { optionalSeconds })
+  const { account } = await callerIdentity(sts)
   return { bucket: bucketName(cluster, { account, region: aws.region }), key: '', owner: account }
 }
 

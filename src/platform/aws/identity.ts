@@ -13,6 +13,8 @@ export interface Identity {
 }
 
 const identities = new WeakMap<STSClient, Promise<Identity>>()
+/** By the client's configuration, which it shares with its variants. Those don't share a request, because they may not wait as long. */
+const known = new WeakMap<object, Identity>()
 
 /** The identity of the caller, fetched once per client. @throws UserError if the credentials are not valid, or AWS doesn't answer */
 export function callerIdentity(sts: STSClient): Promise<Identity> {
@@ -24,8 +26,12 @@ export function callerIdentity(sts: STSClient): Promise<Identity> {
 }
 
 async function fetchIdentity(sts: STSClient): Promise<Identity> {
+  const earlier = known.get(sts.config)
+  if (earlier) return earlier
   const { Account: account = '', Arn: arn = '' } = await sts.send(new GetCallerIdentityCommand({}))
-  return { account, partition: arn.split(':')[1] || 'aws', arn }
+  const identity = { account, partition: arn.split(':')[1] || 'aws', arn }
+  known.set(sts.config, identity)
+  return identity
 }
 
 /** The EC2 instance whose role this is. For credentials from instance metadata, the session name is the instance id. */

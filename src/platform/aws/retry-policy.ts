@@ -23,6 +23,7 @@ interface PolicyOptions {
 /** One call, through all its attempts. */
 interface Call extends CallOptions {
   readonly client: string
+  readonly service: string
   readonly operation: string
   readonly isOptional: boolean
   /** When it was first sent, after any wait for its turn. */
@@ -35,6 +36,8 @@ interface Call extends CallOptions {
   /** Whether a failed attempt may have had its effect. */
   mayHaveWorked?: boolean
   error?: unknown
+  /** Whether `maySkip` has agreed, so that the next failure is the last. */
+  isOnLastAttempt?: boolean
 }
 
 interface HandlerContext {
@@ -55,6 +58,17 @@ const VISIBLE_MS = 5_000
 const WATCH_MS = 5_000
 // Shorter delays are everyday throttling, and not worth a line.
 const QUIET_SECONDS = 10
+const SKIP_AFTER_SECONDS = 30
+// For a run that can't afford the usual minute until a silent service counts as failing.
+const SHORT_ANSWER_SECONDS = 15
+
+const SERVICES: Readonly<Record<string, string>> = {
+  ElasticLoadBalancingClient: 'Elastic Load Balancing',
+  ElasticLoadBalancingV2Client: 'Elastic Load Balancing',
+  SSMClient: 'Systems Manager',
+}
+
+const serviceOf = (client: string): string => SERVICES[client] ?? client.replace(/Client$/, '')
 
 /** Makes a client wait out throttling and outages: `config` goes into its constructor, and `plugin` onto its middleware stack. */
 export function retryPolicy({ clock, log, signal, timeout, outages, pace }: PolicyOptions) {
@@ -68,7 +82,7 @@ export function retryPolicy({ clock, log, signal, timeout, outages, pace }: Poli
     if (!currentCloud().recoversFromOutages || isRejected(error) || hasStopped(error, host)) return 'lasting'
     // A host may get its first call while the whole network is down.
     const isKnown = [host, ...[...disconnected].map((other) => other.host)].some((name) =>
-      outages.knownHosts.has(name),
+      outages.reached.has(name),
     )
     return isKnown ? 'outage' : 'lasting'
   }
@@ -77,13 +91,41 @@ export function retryPolicy({ clock, log, signal, timeout, outages, pace }: Poli
     const [trouble, seconds] = [troubleOf(call), secondsOf(call)]
     const isCancelled = Boolean(signal?.aborted || call.signal?.aborted)
     const ownLimit = Math.min(timeout, call.optionalSeconds ?? timeout)
-    const limitSeconds = outages.limitSeconds(call.operation, ownLimit, seconds)
+    const limitSeconds = outages.limitSeconds(call, ownLimit, seconds)
     const failed = { trouble, seconds, limitSeconds, isCancelled, attempts: call.attempts }
     const pause = retryPause(failed, Math.random())
     if (call.isOptional || isCancelled || trouble === 'lasting') return pause
-    if (pause === undefined) outages.giveUp(call.operation)
+    if (pause === undefined) outages.giveUp(call)
     else outages.startWaiting(call)
     return pause
+  }
+
+  /** As `pauseBeforeRetry`, for a call that the run can skip. An attempt after the answer of `maySkip` shows that the service is down alone. */
+  async function pauseOrSkip(call: Call, maySkip: () => Promise<boolean>): Promise<number | undefined> {
+    if (call.isOnLastAttempt) {
+      if (!outages.errorOf(call.service)) log.warning(describeSkip(call))
+      outages.skip(call)
+      return undefined
+    }
+    const pause = pauseBeforeRetry(call)
+    const patienceMs = (SKIP_AFTER_SECONDS - secondsOf(call)) * 1000
+    if (pause !== undefined && patienceMs > 0) return Math.min(pause, patienceMs)
+    call.isOnLastAttempt = await maySkip()
+    return call.isOnLastAttempt ? 0 : pause
+  }
+
+  function nextPause(call: Call): Promise<number | undefined> | number | undefined {
+    const { maySkip, isOptional, error } = call
+    const isDown = !(isThrottled(error) || isRejected(error))
+    return maySkip && isDown && !isOptional ? pauseOrSkip(call, maySkip) : pauseBeforeRetry(call)
+  }
+
+  /** A call that can't wait doesn't try a service that is known to be down, because each attempt may take seconds. */
+  function assertWorthTrying(call: Call): void {
+    const error = outages.errorOf(call.service)
+    if (!error || !(call.maySkip || outages.secondsLeft() === 0)) return
+    if (call.maySkip) outages.skip({ ...call, error })
+    throw error
   }
 
   const retryToken = (count: number) => ({ getRetryCount: () => count, getRetryDelay: () => 0 })
@@ -92,7 +134,7 @@ export function retryPolicy({ clock, log, signal, timeout, outages, pace }: Poli
     async refreshRetryTokenForRetry(_: unknown, { error = {} }: { error?: object }) {
       const call = calls.get(error)
       calls.delete(error)
-      const pause = call && pauseBeforeRetry(call)
+      const pause = call && (await nextPause(call))
       // The SDK then throws the error of the last attempt.
       if (!call || pause === undefined) throw error
       await clock.sleep(mustLook(call) ? Math.max(pause, VISIBLE_MS) : pause, anySignal(...call.signals))
@@ -113,6 +155,7 @@ export function retryPolicy({ clock, log, signal, timeout, outages, pace }: Poli
     const call: Call = {
       ...options,
       client: context.clientName ?? '',
+      service: serviceOf(context.clientName ?? ''),
       operation: (context.commandName ?? '').replace(/Command$/, ''),
       isOptional: options.optionalSeconds !== undefined,
       startedAt: steadyNow(clock),
@@ -121,6 +164,7 @@ export function retryPolicy({ clock, log, signal, timeout, outages, pace }: Poli
       host: '',
       isSent: false,
     }
+    assertWorthTrying(call)
     calls.set(context, call)
     // An upload is slow without any trouble.
     const watch = setInterval(() => {
@@ -159,7 +203,7 @@ export function retryPolicy({ clock, log, signal, timeout, outages, pace }: Poli
   function noteFailure(call: Call, error: unknown): void {
     call.error = error
     call.mayHaveWorked = !isThrottled(error)
-    if (isAnswerOfAws(error)) outages.knownHosts.add(call.host)
+    if (isAnswerOfAws(error)) outages.reached.add(call.host)
     else disconnected.add(call)
     if (isTransient(error)) calls.set(error as object, call)
   }
@@ -171,9 +215,10 @@ export function retryPolicy({ clock, log, signal, timeout, outages, pace }: Poli
     await awaitTurn(call)
     beginAttempt(call, args.request)
     try {
-      const result = await next(args)
-      outages.knownHosts.add(call.host)
-      outages.noteSuccess(call.operation)
+      const isHurried = call.maySkip || Number.isFinite(outages.secondsLeft())
+      const result = await (isHurried ? withinShortTime(next(args)) : next(args))
+      outages.reached.add(call.host)
+      outages.noteSuccess(call)
       return result
     } catch (error) {
       noteFailure(call, error)
@@ -212,9 +257,23 @@ const hasStopped = (error: unknown, host: string): boolean =>
   (error as { code?: unknown }).code === 'ECONNREFUSED' &&
   /^(localhost|127\.[\d.]+|\[?::1\]?)(:\d+)?$/.test(host)
 
+/** Fails an attempt as the SDK does after its own timeout, which can't be changed for one call. */
+function withinShortTime<Result>(attempt: Promise<Result>): Promise<Result> {
+  const { promise: silence, reject } = Promise.withResolvers<never>()
+  const timer = setTimeout(() => {
+    reject(Object.assign(new Error(`no answer within ${SHORT_ANSWER_SECONDS} s`), { name: 'TimeoutError' }))
+  }, SHORT_ANSWER_SECONDS * 1000)
+  return Promise.race([attempt, silence]).finally(() => clearTimeout(timer))
+}
+
+const causeOf = (error: unknown): string =>
+  isAnswerOfAws(error) ? awsCode(error) : ((error as { code?: string }).code ?? awsCode(error))
+
 function describeTrouble({ operation, error }: Call): string {
   if (isThrottled(error)) return `${operation} is throttled, and is being retried`
   if (!error) return `${operation} has no answer`
-  const cause = isAnswerOfAws(error) ? awsCode(error) : ((error as { code?: string }).code ?? awsCode(error))
-  return `${operation} fails with ${cause}, and is being retried`
+  return `${operation} fails with ${causeOf(error)}, and is being retried`
 }
+
+const describeSkip = ({ service, operation, error }: Call): string =>
+  `${service} is unavailable: ${operation} keeps failing with ${causeOf(error)}. The run goes on without it, as far as it can`

@@ -91,6 +91,10 @@ export const jobFiles = {
   ),
   /** The values of `run-env`, for the steps that publish what a cluster says. */
   secrets: jobFile('secrets.json', z.object({ values: z.array(z.string()) })),
+  /** The hosts from which AWS has answered. */
+  reached: jobFile('reached.json', z.object({ hosts: z.array(z.string()) })),
+  /** When the cleanup of a cancelled job stops waiting, in milliseconds since the epoch by the runner's clock. */
+  cancelled: jobFile('cancelled.json', z.object({ deadline: z.number() })),
   /** A cluster itself has failed, and not only what runs on it. */
   clusterFailed: jobFlag('cluster-failed'),
 }
@@ -116,6 +120,8 @@ const jobRecord = z.object({
   role: z.object({ roleArn: z.string(), sessionName: z.string(), audience: z.string() }).optional(),
   /** The job's id in leases. */
   job: z.string().optional(),
+  /** The hosts from which AWS has answered the step, in case a later one empties the job's directory. */
+  reached: z.array(z.string()).optional(),
   /** Whether the post step of an earlier step releases the lease. */
   leavesLease: z.boolean().optional(),
   /** Whether the step may have opened the cluster to the runner's address. */

@@ -9,6 +9,7 @@ import { currentAccount, renewWith } from '../aws/account.ts'
 import { type AwsClients, awsClients } from '../aws/clients.ts'
 import { assumeRoleByToken, callerIdentity, type Identity } from '../aws/identity.ts'
 import { outagesOfRun, TIMEOUT_SECONDS } from '../aws/outages.ts'
+import { skipOutages } from '../aws/skip-outages.ts'
 
 /** The role of the job's credentials. A session's ARN lacks the path of the role, so a role with a path can't be assumed again. */
 export interface JobRole {
@@ -75,15 +76,12 @@ export function allowRenewal(
 }
 
 /** Allows renewal in a process that may run longer than the job's credentials are valid. The SDK renews credentials from a profile or a machine by itself. */
-export async function allowRenewalOfCaller(
-  { sts, region }: Pick<AwsClients, 'sts' | 'region'>,
-  options: RenewalOptions,
-): Promise<void> {
+export async function allowRenewalOfCaller(aws: AwsClients, options: RenewalOptions): Promise<void> {
   const { env, log } = options
   if (!hasIdentityToken(env) || !env['AWS_SESSION_TOKEN'] || env['AWS_PROFILE']) return
   try {
-    const role = jobRoleOf(await callerIdentity(sts))
-    if (role && mayRenew(env, role)) allowRenewal(role, region, options)
+    const role = jobRoleOf(await callerIdentity(skipOutages(aws, ['sts']).sts))
+    if (role && mayRenew(env, role)) allowRenewal(role, aws.region, options)
   } catch (error) {
     log.warning(`the credentials will not be renewed, because their role is unknown: ${firstLineOf(error)}`)
   }

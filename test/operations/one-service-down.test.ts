@@ -1,0 +1,161 @@
+import { expect, test } from '@jest/globals'
+import { addVolume } from '../phases/attachments.ts'
+import { listInCluster } from '../phases/services.ts'
+import { countResources, injectOutage, type Outage } from '../sequences/outages.ts'
+import { start } from './running.ts'
+
+const SHOP = 'shop --servers 1 --agents 1 --min-zones 1 --checks api --ttl 1d'
+const UP = `up ${SHOP}`
+const JOB = `uses cluster ${SHOP} --api-access none`
+const OPEN = '--allowed-cidrs runner --address-url http://mock.test/address/198.51.100.7'
+const ELB = 'elasticloadbalancing'
+const DAY = 86_400
+
+/** A play whose calls all pass through the retry policy once an outage is set up. */
+async function setUp(...lines: string[]) {
+  let isSent = false
+  const played = await start({ sendsAll: () => isSent })
+  for (const line of lines) await played.ok(line)
+  const outage = (options: Partial<Outage>) => {
+    isSent = true
+    return injectOutage(played, { at: 0, seconds: 600, failure: 'status', ...options })
+  }
+  const isOpen = () => JSON.stringify([...played.world.securityGroups.values()]).includes('198.51.100.7')
+  return { ...played, outage, isOpen }
+}
+
+const secondsOf = ({ startedAt, endedAt }) => (endedAt - startedAt) / 1000
+
+test.each([ELB, 'iam', 'ssm'] as const)(
+  'down terminates the machines while %s is down, and deletes the rest afterwards',
+  async (service) => {
+    const played = await setUp(UP)
+    const { secondsUntil } = played.outage({ service })
+    const { outputs } = await played.ok('down shop --json')
+    expect(secondsUntil('machines')).toBeLessThan(60)
+    expect(countResources(played)).toEqual({})
+    expect(JSON.parse(outputs['removed']).instances).toHaveLength(2)
+  },
+)
+
+test('a service that never answers holds up the machines for a minute', async () => {
+  const played = await setUp(UP)
+  const { secondsUntil } = played.outage({ service: 'iam', failure: 'silence' })
+  await played.ok('down shop')
+  expect(secondsUntil('machines')).toBeLessThan(60)
+  expect(secondsUntil('balancer')).toBeLessThan(60)
+})
+
+test('down waits once for a service that stays down, and says what it could not delete', async () => {
+  const played = await setUp(UP)
+  played.outage({ service: ELB, seconds: DAY })
+  const result = await played.run('down shop')
+  expect(result).toFailWith('aws-outage')
+  expect(played.names()).toEqual([])
+  expect(secondsOf(result)).toBeLessThan(1500)
+})
+
+test('what a server has proven to be the cluster’s is deleted, although ELB is down', async () => {
+  const played = await setUp(UP)
+  const id = 'vol-0aaaaaaaaaaaaaaaa'
+  addVolume(played.world, id, { 'kubernetes.io/cluster/shop': 'owned' }, undefined, played.time.now())
+  listInCluster(played, { instanceIds: played.machines().map(({ instanceId }) => instanceId) }, id)
+  played.outage({ service: ELB })
+  await played.ok('down shop')
+  expect(countResources(played)).toEqual({})
+})
+
+test('a protected cluster keeps its machines while Systems Manager is down', async () => {
+  const played = await setUp('up shop --servers 1 --agents 0 --min-zones 1 --checks api --protect')
+  played.outage({ service: 'ssm' })
+  await played.refused('down shop', 'cluster-protected')
+})
+
+test('an outage of all of AWS is no reason to delete without the lease', async () => {
+  const played = await setUp(UP)
+  await played.run(JOB, { signal: 'SIGKILL', at: 'next step' })
+  played.outage({})
+  await played.refused('down shop', 'cluster-busy')
+})
+
+test('a run that is known to hold the lease keeps its machines while Systems Manager is down', async () => {
+  const played = await setUp(UP)
+  await played.run(JOB, { signal: 'SIGKILL', at: 'next step' })
+  played.time.after(60_000, () => played.outage({ service: 'ssm' }))
+  await played.refused('down shop --on-busy wait', 'timeout')
+})
+
+test('a post step waits for a network that is gone before its first call', async () => {
+  const played = await setUp()
+  played.outage({ at: 1, failure: 'reset' })
+  await played.ok(`${JOB} --teardown always`)
+  expect(countResources(played)).toEqual({})
+})
+
+test('a post step closes the runner’s address while Systems Manager is down', async () => {
+  const played = await setUp()
+  const { end } = played.outage({ at: 1, service: 'ssm' })
+  const closings: number[] = []
+  played.before('ec2', 'RevokeSecurityGroupIngress', () => closings.push(played.time.now()))
+  await played.run(`${JOB} ${OPEN} -- false`)
+  expect(played.isOpen()).toBe(false)
+  expect(closings.at(-1)).toBeLessThan(end())
+})
+
+test.each([
+  [ELB, 'status'],
+  [ELB, 'silence'],
+  ['ssm', 'silence'],
+  ['iam', 'reset'],
+] as const)(
+  'a cancelled job without %s (%s) terminates its machines, and reports in time',
+  async (service, failure) => {
+    const played = await setUp()
+    const { end, secondsUntil } = played.outage({ at: 1, service, failure, seconds: DAY })
+    const { endedAt, text } = await played.run(`${JOB} --teardown always`, {
+      signal: 'SIGINT',
+      at: /RegisterTargets/,
+    })
+    expect(secondsUntil('machines')).toBeLessThan(60)
+    expect(text).toContain('shop was not fully deleted')
+    expect((endedAt - end()) / 1000 + DAY).toBeLessThan(260)
+  },
+)
+
+test('the post steps of a cancelled job share one deadline', async () => {
+  const played = await setUp()
+  const { end } = played.outage({ at: 5, failure: 'silence', seconds: DAY })
+  const job = `uses chain shop --servers 1 --agents 1 --min-zones 1 --teardown always ${OPEN}`
+  const { endedAt, text } = await played.run(job, { signal: 'SIGINT', at: /SendCommand cilium-rollout/ })
+  expect(text).toContain('shop was not fully deleted')
+  expect((endedAt - end()) / 1000 + DAY).toBeLessThan(275)
+})
+
+test.each([
+  ['list', 'iam', /could not list IAM roles/],
+  ['list', ELB, /could not list load balancers/],
+  ['list', 'ssm', /no server answered/],
+  ['sweep', 's3', /S3 is unavailable/],
+  ['backup shop', 'iam', /could not check whether the nodes’ roles/],
+  ['backup shop', 'sts', /STS is unavailable/],
+  ['backup shop', ELB, /could not check whether the shutdown timers/],
+] as const)('%s goes on without %s, and says so', async (line, service, words) => {
+  const played = await setUp(`${UP} --backup-to s3://acme/shop`)
+  played.outage({ service })
+  const result = await played.ok(line)
+  expect(result.text).toMatch(words)
+  expect(secondsOf(result)).toBeLessThan(120)
+})
+
+test('a backup to a new bucket waits for IAM, which must allow that', async () => {
+  const played = await setUp(UP)
+  played.outage({ service: 'iam' })
+  const { calls } = await played.ok('backup shop --backup-to s3://acme/shop')
+  expect(calls).toContain('PutRolePolicy')
+})
+
+test('list waits out an outage of all of AWS, and is complete', async () => {
+  const played = await setUp(UP)
+  played.outage({ at: 'DescribeInstances' })
+  expect((await played.ok('list')).text).not.toMatch(/could not|unavailable/)
+})
