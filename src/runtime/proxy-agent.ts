@@ -28,6 +28,9 @@ export function proxyAgent(url: string): HttpsProxyAgent<string> | undefined {
   return proxy && new TunnelAgent(proxy, { ...KEEP, ...trusted() })
 }
 
+/** The proxy's host and port, without its password. Undefined when no proxy applies. */
+export const proxyHost = (url: string): string | undefined => getProxyUrl(new URL(url))?.host
+
 /**
  * The agent for requests to a public service, or to one of the user's company: through the proxy, and with the authorities in AWS_CA_BUNDLE.
  * Undefined when neither applies.

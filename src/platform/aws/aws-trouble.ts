@@ -1,6 +1,6 @@
 import { failuresOf, UserError } from '../../runtime/errors.ts'
 import { awsCode, credentialFault, isRetryable } from './errors.ts'
-import { WEB_PAGE } from './refuse-web-pages.ts'
+import { FOREIGN_ANSWER } from './refuse-foreign-answers.ts'
 
 /** EC2 has not stopped or started a machine. */
 export class PowerError extends UserError {}
@@ -23,7 +23,7 @@ export const isAwsTrouble = (error: unknown): boolean =>
       failure instanceof PowerError ||
       isUnauthorized(failure) ||
       isRetryable(failure) ||
-      awsCode(failure) === WEB_PAGE,
+      awsCode(failure) === FOREIGN_ANSWER,
   )
 
 /** For code that takes an error for "not yet", or for a node's fault. */

@@ -17,15 +17,15 @@ import type { CallOptions } from './call-options.ts'
 import { explainError } from './explain-error.ts'
 import { Outages } from './outages.ts'
 import { paceCalls } from './pace-calls.ts'
-import { refuseWebPage } from './refuse-web-pages.ts'
-import { type RequestHandler, requestHandler } from './request-handler.ts'
+import { refuseForeignAnswer } from './refuse-foreign-answers.ts'
+import { type Destination, proxyOf, type RequestHandler, requestHandler } from './request-handler.ts'
 import { type RetryPolicy, retryPolicy } from './retry-policy.ts'
 import { type Middleware, retryRefusals } from './retry-refusals.ts'
 import { parseStandIns, type StandIn } from './stand-ins.ts'
 
 type SendRequest = (call: {
-  request: { hostname: string; port?: number }
-}) => Promise<{ response: Parameters<typeof refuseWebPage>[0] }>
+  request: Destination
+}) => Promise<{ response: Parameters<typeof refuseForeignAnswer>[0] }>
 /** A middleware of the SDK that wraps each request. */
 type RequestMiddleware = (next: SendRequest) => SendRequest
 
@@ -104,7 +104,7 @@ export function awsClients(region: string, options: ClientOptions = {}): AwsClie
       stack.add(renewExpired, { step: 'initialize', name: 'renewExpired' })
       stack.add(retrying, { step: 'initialize', name: 'retryRefusals' })
       stack.add(nameServer, { step: 'deserialize', name: 'nameServer' })
-      stack.add(refuseWebPages, { step: 'deserialize', name: 'refuseWebPages' })
+      stack.add(refuseForeignAnswers, { step: 'deserialize', name: 'refuseForeignAnswers' })
       stack.add(noteStandIns, { step: 'deserialize', name: 'noteStandIns' })
       policy.plugin.applyToStack(stack as never)
     },
@@ -141,9 +141,9 @@ const nameServer: RequestMiddleware = (next) => (call) =>
     throw explainTlsError(error, port ? `${hostname}:${port}` : hostname)
   })
 
-const refuseWebPages: RequestMiddleware = (next) => async (call) => {
+const refuseForeignAnswers: RequestMiddleware = (next) => async (call) => {
   const result = await next(call)
-  await refuseWebPage(result.response)
+  await refuseForeignAnswer(result.response, proxyOf(call.request))
   return result
 }
 

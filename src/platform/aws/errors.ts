@@ -1,6 +1,6 @@
 import { isServerError, isThrottlingError, isTransientError } from '@smithy/core/retry'
 import { messageOf, UserError } from '../../runtime/errors.ts'
-import { WEB_PAGE } from './refuse-web-pages.ts'
+import { FOREIGN_ANSWER } from './refuse-foreign-answers.ts'
 
 /** The code of an AWS error, as in the documentation of the service; empty for other errors. */
 export function awsCode(error: unknown): string {
@@ -64,7 +64,7 @@ export function isRetryable(error: unknown): boolean {
 }
 
 // The names of errors whose response had no code of AWS.
-const NO_CODE = ['Error', 'SyntaxError', 'Unknown', 'UnknownError', WEB_PAGE]
+const NO_CODE = ['Error', 'SyntaxError', 'Unknown', 'UnknownError', FOREIGN_ANSWER]
 
 /** False if the connection has failed, or if the answer may be that of a proxy. */
 export function isAnswerOfAws(error: unknown): boolean {

@@ -8,7 +8,7 @@ import { explainTlsError } from '../../runtime/explain-tls-error.ts'
 import { thisStep } from '../../runtime/next-step.ts'
 import { credentialHint } from './credential-hints.ts'
 import { awsCode, credentialFault, isFullSubnet, isRetryable } from './errors.ts'
-import { WEB_PAGE } from './refuse-web-pages.ts'
+import { FOREIGN_ANSWER } from './refuse-foreign-answers.ts'
 
 /** What to do about a failed AWS call; undefined if it is not about permissions, credentials, quotas or the region. */
 export function errorHint(error: unknown, env: NodeJS.ProcessEnv = process.env): string | undefined {
@@ -16,6 +16,7 @@ export function errorHint(error: unknown, env: NodeJS.ProcessEnv = process.env):
   const fault = credentialFault(error)
   if (fault) return credentialHint(fault, env)
   if (code === 'OptInRequired') return optInHint((error as Error).message)
+  if (proxyIn(error)) return proxyHint(error)
   if ((error as { code?: unknown }).code === 'ENOTFOUND')
     return 'aws-region: there is no such region, or this machine can’t resolve its host names. Check the spelling, and DNS or HTTPS_PROXY.'
   const ofAccount = accountHint(code, messageOf(error)) ?? quotaHint(code, messageOf(error))
@@ -30,6 +31,18 @@ export function errorHint(error: unknown, env: NodeJS.ProcessEnv = process.env):
   const files = policyFilesWith(permissions, action)
   if (!files.length) return `This run’s role lacks ${action}, which is not part of rke2-action’s policies.`
   return `This run’s role lacks ${action} for this resource. Add rke2-action’s policy to it (${files.join(', ')}), and check that no permissions boundary or organization policy denies it.`
+}
+
+const proxyIn = (error: unknown) => (error as { proxy?: string } | undefined)?.proxy
+
+function proxyHint(error: unknown): string {
+  const status = (error as { $metadata?: { httpStatusCode?: number } }).$metadata?.httpStatusCode
+  if (status === undefined) return 'Check the proxy’s address in HTTPS_PROXY, and that it is running.'
+  if (status === 407)
+    return 'The proxy requires a login. Set HTTPS_PROXY to http://USER:PASSWORD@HOST:PORT, with special characters percent-encoded.'
+  return status < 500
+    ? 'Allow amazonaws.com in the proxy. If this machine can reach AWS without it, add amazonaws.com to NO_PROXY.'
+    : 'The proxy can’t reach AWS. Check the proxy, and the spelling of aws-region.'
 }
 
 /** The roles of `setup` have all our policies, so the advice to add one would be wrong. */
@@ -56,12 +69,25 @@ export function explainError(error: unknown, operation: string): unknown {
   const explained = explainTlsError(error)
   if (explained instanceof UserError) return explained
   const reason = reasonOf(error)
-  if (awsCode(error) === WEB_PAGE)
+  const proxy = proxyIn(error)
+  if (awsCode(error) === FOREIGN_ANSWER)
     return new UserError(reason, {
       code: 'aws-blocked',
-      hint: 'A proxy or firewall blocks amazonaws.com, or this network requires a login. Check HTTPS_PROXY, HTTP_PROXY and NO_PROXY.',
+      hint: proxy
+        ? proxyHint(error)
+        : 'A proxy or firewall blocks amazonaws.com, or this network requires a login. Check HTTPS_PROXY, HTTP_PROXY and NO_PROXY.',
       cause: error,
     })
+  if (proxy)
+    return new UserError(`can’t connect to AWS through the proxy ${proxy}: ${reason}`, {
+      code: 'aws-unreachable',
+      hint: proxyHint(error),
+      cause: error,
+    })
+  return explainRefusal(error, operation, reason)
+}
+
+function explainRefusal(error: unknown, operation: string, reason: string): unknown {
   const hint = errorHint(error)
   if (hint) {
     const missing = credentialFault(error) === 'missing'

@@ -1,8 +1,21 @@
 import type { Agent as HttpsAgent } from 'node:https'
 import { NodeHttpHandler } from '@smithy/node-http-handler'
-import { publicAgent, validateAuthorities } from '../../runtime/proxy-agent.ts'
+import { proxyHost, publicAgent, validateAuthorities } from '../../runtime/proxy-agent.ts'
 
 export type RequestHandler = Pick<NodeHttpHandler, 'handle' | 'destroy'>
+
+export interface Destination {
+  readonly protocol: string
+  readonly hostname: string
+  readonly port?: number | undefined
+}
+
+const originOf = ({ protocol, hostname, port }: Destination) =>
+  `${protocol}//${hostname}${port ? `:${port}` : ''}`
+
+/** The proxy that a request goes through. An error of the connection has it as `proxy`. */
+export const proxyOf = (request: Destination): string | undefined =>
+  request.protocol === 'https:' ? proxyHost(originOf(request)) : undefined
 
 /**
  * Timeouts and proxy of a client. The SDK has no timeout by default, so a lost response would block the run until the job times out.
@@ -28,10 +41,13 @@ export function requestHandler(seconds: number, connectSeconds: number): Request
   }
   return {
     handle(request, options) {
-      const origin = `${request.protocol}//${request.hostname}${request.port ? `:${request.port}` : ''}`
+      const origin = originOf(request)
       const handler = byOrigin.get(origin) ?? create(origin)
       byOrigin.set(origin, handler)
-      return handler.handle(request, options)
+      return handler.handle(request, options).catch((error: unknown) => {
+        const proxy = proxyOf(request)
+        throw proxy && error instanceof Error ? Object.assign(error, { proxy }) : error
+      })
     },
     destroy() {
       for (const handler of byOrigin.values()) handler.destroy()

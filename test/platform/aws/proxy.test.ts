@@ -181,3 +181,37 @@ test('XML of a stand-in for AWS that is called HTML is read', async () => {
     '<DescribeVpcsResponse><vpcSet><item><vpcId>vpc-1</vpcId></item></vpcSet></DescribeVpcsResponse>'
   expect((await answersOf(200, xml))[0]).toMatchObject({ value: { Vpcs: [{ VpcId: 'vpc-1' }] } })
 })
+
+/** The error of a call through a proxy that answers every CONNECT like this, or through one that has stopped. */
+async function errorBehind(answer: string | undefined) {
+  const refusing = createServer().on('connect', (_, client: Socket) => client.end(answer))
+  await once(refusing.listen(0, '127.0.0.1'), 'listening')
+  const host = `127.0.0.1:${portOf(refusing)}`
+  if (answer) afterTest(() => refusing.close())
+  else await once(refusing.close(), 'close')
+  behindProxy({ HTTPS_PROXY: `http://user:secret@${host}` })
+  const error = await awsClients('eu-west-1', { clock: { now: Date.now, sleep: async () => {} } })
+    .ssm.send(new DescribeParametersCommand({}))
+    .catch((thrown) => thrown)
+  return { host, error }
+}
+
+const refusal = (status: number, body: string) =>
+  `HTTP/1.1 ${status} No\r\nContent-Length: ${body.length}\r\n\r\n${body}`
+
+test.each([
+  ['wants a login', refusal(407, ''), 'aws-blocked', /status 407.*requires a login/s],
+  ['refuses in plain text', refusal(403, 'denied by policy'), 'aws-blocked', /status 403: denied by policy/],
+  ['refuses in JSON', refusal(403, '{"error":"denied"}'), 'aws-blocked', /status 403.*Allow amazonaws/s],
+  ['has no route', refusal(503, 'no healthy upstream'), 'aws-blocked', /status 503.*can’t reach AWS/s],
+  ['has stopped', undefined, 'aws-unreachable', /ECONNREFUSED.*that it is running/s],
+])('a proxy that %s is named, without its password', async (_, answer, code, words) => {
+  const { host, error } = await errorBehind(answer)
+  expect(error).toFailWith(code, `the proxy ${host}`, words)
+  expect(`${error.message} ${error.hint}`).not.toContain('secret')
+})
+
+test('an error of AWS without its headers is still AWS’s', async () => {
+  const xml = '<Response><Errors><Error><Code>InvalidVpcID.NotFound</Code></Error></Errors></Response>'
+  expect((await answersOf(400, xml))[0]).toMatchObject({ reason: { name: 'InvalidVpcID.NotFound' } })
+})
