@@ -4,7 +4,7 @@ import { type ClusterSpec, clusterSpec, specOf, validateSettings } from '../deci
 import { type Given, NOT_GIVEN } from '../runtime/inputs.ts'
 import type { Log } from '../runtime/log.ts'
 import { inputNoun } from '../runtime/next-step.ts'
-import { textOrFile } from '../runtime/read-text-file.ts'
+import { takeEmptyFiles, textOrFile } from '../runtime/read-text-file.ts'
 
 /** What the user has set in a run. */
 export interface Requested {
@@ -34,8 +34,10 @@ export function readRequest(inputs: Given, log?: Log): { spec: ClusterSpec; requ
   const { config, given, file } = splitConfig(inputs)
   const read =
     'fault' in file ? { faults: [{ input: 'config', message: file.fault }] } : clusterSpec(given, file.text)
-  if ('text' in file && file.text?.trim() === '')
-    log?.warning(`config: ${config} is empty, so it sets nothing`)
+  // The files of the inputs were read when those were parsed.
+  if (log)
+    for (const path of takeEmptyFiles())
+      log.warning(`${path === config ? 'config: ' : 'the file '}${path} is empty, so it sets nothing`)
   if ('faults' in read) throw settingsError(read.faults)
   if (read.overridden.length)
     log?.notice(`${inputNoun()}s override these settings of config: ${read.overridden.join(', ')}`)

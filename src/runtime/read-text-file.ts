@@ -7,6 +7,15 @@ const MIB = 1024 * 1024
 /** Far more than any settings file: a wrong path may be that of a disk image. */
 const SETTINGS = { mebibytes: 1, of: 'settings' }
 
+const emptyFiles = new Set<string>()
+
+/** The paths of the empty files that were read since the last call. A failed redirection leaves such a file, and it is valid YAML. */
+export function takeEmptyFiles(): string[] {
+  const paths = [...emptyFiles]
+  emptyFiles.clear()
+  return paths
+}
+
 /** Reads a text file that a user names. A fault says which file, and what to do. */
 export function readTextFile(path: string, limit = SETTINGS): TextRead {
   try {
@@ -17,6 +26,7 @@ export function readTextFile(path: string, limit = SETTINGS): TextRead {
         fault: `the file ${path} is larger than ${limit.mebibytes} MiB, the limit for ${limit.of}. Check the path`,
       }
     const read = decodeText(bytes)
+    if ('text' in read && !read.text.trim()) emptyFiles.add(path)
     return 'fault' in read ? { fault: `the file ${path} ${read.fault}` } : read
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException

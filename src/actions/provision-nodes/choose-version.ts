@@ -29,7 +29,7 @@ export async function chooseVersion(context: Context, existing: ClusterNodes): P
   assertSettingsKnown(spec, version)
   if (!existing.servers.length) {
     assertCiliumStarts(context, version)
-    assertStartFits(spec, version)
+    assertStartFits(context, version)
     warnOfUnknownKeys(context, version)
   }
   warnOfUnknownRelease(context, version)

@@ -12,6 +12,8 @@ import { mergeSettings, serverInput, tooNewSettings } from '../../decisions/rke2
 import { CHART_KEYS, releaseFaults } from '../../decisions/settings/rke2-faults.ts'
 import type { ClusterSpec } from '../../decisions/settings/spec.ts'
 import { findUnknownKeys, unknownKeysWarning } from '../../decisions/settings/unknown-keys.ts'
+import { clusterTags } from '../../decisions/state/tags.ts'
+import { userTags } from '../../decisions/state/user-tags.ts'
 import { excessBytes } from '../../platform/nodes/script.ts'
 import { startFirstServer } from '../../platform/nodes/scripts.ts'
 import { UserError } from '../../runtime/errors.ts'
@@ -95,7 +97,9 @@ function gatewayCrdsAdvice(spec: ClusterSpec, version: string): string {
 const RESERVE = 500
 
 /** @throws UserError if the settings that the first server gets in one command are too long for Run Command */
-export function assertStartFits(spec: ClusterSpec, rke2Version: string): void {
+export function assertStartFits({ spec, aws, run, clock }: Context, rke2Version: string): void {
+  const owner = { cluster: spec.clusterName, run: run.id, repository: run.repository, expiresAt: clock.now() }
+  const tags = clusterTags({ ...owner, customTags: userTags(spec.tags) })
   const config = serverConfig({ ...spec, rke2Version })
   const script = startFirstServer({
     node: { instanceId: '', name: '', privateIp: '' },
@@ -103,12 +107,12 @@ export function assertStartFits(spec: ClusterSpec, rke2Version: string): void {
     tokenParameter: '',
     ciliumManifest: helmChartConfig(ciliumValues(spec)),
     chartValues: chartValues(config, rke2Version, { inSandboxes: false }),
-    storageManifest: storageManifest(spec, { region: '', tags: {}, rke2Version }, 'abort'),
+    storageManifest: storageManifest(spec, { region: aws.region, tags, rke2Version }, 'abort'),
   })
   const excess = excessBytes(script) + RESERVE
   if (excess > 0)
     throw new UserError(
-      `cilium-values, rke2-config, tls-san and the servers’ labels are together ${excess} bytes too long for the command that starts the first server`,
+      `cilium-values, rke2-config, tls-san${spec.storage === 'ebs' ? ', the tags for EBS volumes' : ''} and the servers’ labels are together ${excess} bytes too long for the command that starts the first server`,
       {
         code: 'settings-too-long',
         hint: `Shorten them, or set the larger Cilium values with ${creatingStep('install-cilium')} once the cluster is running.`,

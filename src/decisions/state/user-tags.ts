@@ -1,7 +1,7 @@
 import type { Tags } from './tags.ts'
 
 // Characters that EC2, ELB, IAM and Systems Manager all allow in tags. A comma separates tags in the input.
-const CHARACTERS = /^[\p{L}\p{N} _.:/=+@-]*$/u
+const REFUSED = /[^\p{L}\p{N} _.:/=+@-]/u
 // The API of EC2 allows one character less than the others.
 const LONGEST_KEY = 127
 const LONGEST_VALUE = 256
@@ -21,13 +21,24 @@ export function tagFault(item: string): string | undefined {
   const key = item.slice(0, at)
   if (/^aws:/i.test(key)) return `"${key}": keys that begin with aws: are reserved by AWS`
   if (RESERVED.test(key)) return `"${key}" is set by rke2-action itself`
-  if (!CHARACTERS.test(item))
-    return `"${item}": tags can only have letters, digits, spaces and _ . : / = + - @`
+  const [refused] = REFUSED.exec(item) ?? []
+  if (refused)
+    return `"${item}" has ${nameCharacter(refused)}, but tags can only have letters, digits, spaces and _ . : / = + - @`
   if (key.length > LONGEST_KEY)
     return `"${key}" is too long: a key can have at most ${LONGEST_KEY} characters`
   if (item.length - at - 1 > LONGEST_VALUE)
     return `the value of "${key}" is longer than ${LONGEST_VALUE} characters`
   return undefined
+}
+
+/** A character outside ASCII may be invisible, or look like one that is allowed. */
+function nameCharacter(character: string): string {
+  if (/[!-~]/.test(character)) return `the character ${character}`
+  const code = `U+${(character.codePointAt(0) ?? 0).toString(16).toUpperCase().padStart(4, '0')}`
+  if (character === '\u00a0') return `a no-break space (${code})`
+  return /[\p{Z}\p{C}\p{M}]/u.test(character)
+    ? `the invisible character ${code}`
+    : `the character ${character} (${code})`
 }
 
 /** `team=web` → `{ team: 'web' }`. */

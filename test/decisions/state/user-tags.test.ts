@@ -15,7 +15,10 @@ test.each([
   ['Name=web', /set by rke2-action itself/],
   ['rke2-action:cluster=web', /set by rke2-action itself/],
   ['kubernetes.io/cluster/x=owned', /set by rke2-action itself/],
-  ['team=web;shop', /can only have letters/],
+  ['team=web;shop', /has the character ;, but tags can only have letters/],
+  ['team=web\u00a0shop', /a no-break space \(U\+00A0\)/],
+  ['team=web\u200bshop', /invisible character U\+200B/],
+  ['team=web\u2013shop', /character – \(U\+2013\)/],
   [`${'k'.repeat(128)}=web`, /127 characters/],
   [`team=${'v'.repeat(257)}`, /256 characters/],
 ])('%s is rejected', (item, words) => {
