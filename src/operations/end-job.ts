@@ -71,12 +71,7 @@ export async function endJob(
   } finally {
     // The next job may have the same address, so the lease goes last.
     openAddress = await closing
-    if (!record.leavesLease)
-      await releaseLeases(lease).catch((error: unknown) =>
-        io.log.warning(
-          `the lease on ${lease.cluster} could not be released, so other jobs find the cluster busy until the lease expires: ${firstLineOf(error)}`,
-        ),
-      )
+    await releaseJobLease(lease, record)
     await stopRecorders(record.clusterName, io)
   }
   const jobFailure = openAddress ?? failure
@@ -91,6 +86,17 @@ async function takeOverFromStep(record: JobRecord, ended: boolean, io: ActionIo<
     await stopProcess(record.process)
   for (const host of record.reached ?? []) outagesOfRun(io).reached.add(host)
   await renewLostCredentials(record, io)
+}
+
+/** A step that never got the lease may still release that of an earlier step, whose own post step reports a failure. */
+async function releaseJobLease(lease: LeaseContext, { leavesLease, gotLease }: JobRecord): Promise<void> {
+  if (leavesLease) return
+  await releaseLeases(lease).catch((error: unknown) => {
+    if (gotLease)
+      lease.log.warning(
+        `the lease on ${lease.cluster} could not be released, so other jobs find the cluster busy until the lease expires: ${firstLineOf(error)}`,
+      )
+  })
 }
 
 type JobEnding = Pick<EndedJob, 'ended' | 'status'>

@@ -15,9 +15,11 @@ import { allowsRunner } from '../decisions/network/group-rules.ts'
 import { isSameRun } from '../decisions/state/lease.ts'
 import { prepareRecording, startRecording } from '../features/diagnosis/recording.ts'
 import { assertSameCluster } from '../phases/assert-same-cluster.ts'
+import { closeAbandoned } from '../phases/close-addresses.ts'
 import { withExpiryExtended } from '../phases/lifetime/ensure-expiry.ts'
 import { askEarly } from '../phases/nodes/ask-early.ts'
 import { currentCloud } from '../platform/aws/cloud.ts'
+import { canFallBack } from '../platform/aws/fallback.ts'
 import { callerIdentity } from '../platform/aws/identity.ts'
 import type { JobRecord } from '../platform/github/job-files.ts'
 import { noteUse } from '../platform/github/job-records.ts'
@@ -25,6 +27,7 @@ import { runUrl } from '../platform/github/run-url.ts'
 import { cacheProbes } from '../platform/nodes/cache-probes.ts'
 import { deferAbort } from '../runtime/defer-abort.ts'
 import type { ActionIo } from '../runtime/define-action.ts'
+import { firstLineOf } from '../runtime/errors.ts'
 import type { Parsed } from '../runtime/inputs.ts'
 import { thisStep } from '../runtime/next-step.ts'
 import { type Operation, type Plan, planOperation, type Work } from './operation.ts'
@@ -75,6 +78,7 @@ export async function operate<Inputs extends Parsed, Planned extends Plan, Outpu
       // Register the teardown after planning, so that a mistyped name can't delete another cluster.
       note({ heldLease: true, ...(await prepareTeardown(context, work, io)) })
       note({ allowsRunner: allowsRunner(context.spec), reached: context.aws.policy.outages.reached.all() })
+      await closeFormerRunners(context)
       if (work.explainsFailure) {
         note({ logsOf: spec.logsOf })
         prepareRecording(opened, io)
@@ -87,6 +91,16 @@ export async function operate<Inputs extends Parsed, Planned extends Plan, Outpu
     }
     if (operation.isShort?.(inputs, io)) return run()
     return withRenewedCredentials(opened, io.env, run, `If they expire, run ${thisStep()} again to resume.`)
+  })
+}
+
+/** Any run closes what a lost runner has left open. One whose role may not do that still has its own work to do. */
+async function closeFormerRunners(context: Context): Promise<void> {
+  const { spec, log, signal, changes } = context
+  if (!allowsRunner(spec) || !changes?.view.exists) return
+  await closeAbandoned({ ...context, cluster: spec.clusterName }).catch((error: unknown) => {
+    if (!canFallBack(error, signal)) throw error
+    log.warning(`addresses that nobody needs any more may stay open: ${firstLineOf(error)}`)
   })
 }
 

@@ -5,6 +5,7 @@ import { openContext, regionOf } from '../context/open-context.ts'
 import { withLease } from '../context/with-lease.ts'
 import type { ClusterSpec } from '../decisions/settings/spec.ts'
 import { BACKSTOP_SECONDS } from '../decisions/state/expiry.ts'
+import { idleLeaseSeconds } from '../decisions/state/lease.ts'
 import { callerIdentity } from '../platform/aws/identity.ts'
 import { ignoreSkipped, skipOutages } from '../platform/aws/skip-outages.ts'
 import { type JobRecord, states } from '../platform/github/job-files.ts'
@@ -22,9 +23,11 @@ export async function withClusterLease<Result>(
   io: LeaseIo,
   work: (context: Context, note: Note) => Promise<Result>,
 ): Promise<Result> {
-  const { onBusy, timeout, ttl = BACKSTOP_SECONDS } = spec
+  const { onBusy, timeout, ttl } = spec
   // Without a post step nothing would release the lease.
-  const idleSeconds = io.hasPostStep ? ttl : 0
+  const idleSeconds = io.hasPostStep
+    ? idleLeaseSeconds(ttl, io.env['RUNNER_ENVIRONMENT'] === 'github-hosted')
+    : 0
   const note = startRecord(spec, io)
   try {
     const { shared, leavesLease } = joinJob(spec.clusterName, io)
@@ -33,6 +36,7 @@ export async function withClusterLease<Result>(
     await awaitEarlierVerifications(spec.clusterName, io)
     return await withLease(lease, { onBusy, timeout, idleSeconds, shared }, async (signal) => {
       const context = openContext(spec, { ...io, signal })
+      note({ gotLease: true, reached: context.aws.policy.outages.reached.all() })
       // The post step has to release the lease, also after the job's credentials have expired.
       if (hasIdentityToken(io.env)) {
         const caller = await callerIdentity(skipOutages(context.aws, ['sts']).sts).catch(ignoreSkipped)

@@ -144,3 +144,47 @@ test('dry runs and launches together stay within RunInstances’ five calls at o
     times.slice(at).some((last, more) => more + 1 > 5 + (last - first) / 500)
   expect(times.filter(isAbove)).toEqual([])
 })
+
+test('a new port of a running cluster is refused before any change if no target group is left', async () => {
+  const { run, world } = await running('--servers 1 --agents 0')
+  world.quotas.set('L-B22855CB', 3)
+  const result = await run('up shop --expose 80,443')
+  expect(result).toFailWith('quota-exceeded', 'target groups')
+  expect(result.calls.filter((call) => /^(Authorize|Create)/.test(call))).toEqual([])
+})
+
+test('a stopped machine counts against the quota of vCPUs before it is started', async () => {
+  const { call, refused, world } = await running(TWO_TYPES)
+  const InstanceIds = [...world.instances.keys()].slice(-1)
+  await call('ec2', 'StopInstances', { InstanceIds })
+  world.quotas.set('L-1216C47A', 2)
+  await refused('up shop', 'quota-exceeded', 'vCPUs')
+  await expect(call('ec2', 'StartInstances', { InstanceIds })).rejects.toThrow('vCPU limit')
+})
+
+test.each([
+  ['L-0EA8095F', '', /rules per security group/],
+  ['L-E79EC296', '', /number of security groups/],
+  ['L-69A177A2', '', /number of load balancers/],
+  ['L-B22855CB', '', /number of target groups/],
+  ['L-7A658B76', '', /VolumeLimitExceeded/],
+  ['L-A4707A72', '--create-vpc', /number of internet gateways/],
+])(
+  'the quota %s is checked in advance, and else enforced by the local cloud',
+  async (code, options, refusal) => {
+    const { fail, refused, run, world } = await start()
+    const line = `up shop --servers 1 --agents 0 ${options}`
+    world.quotas.set(code, 0)
+    await refused(line, 'quota-exceeded', code)
+    fail('servicequotas', 'GetServiceQuota', 'AccessDeniedException')
+    const { exitCode, text } = await run(line)
+    expect(exitCode).toBe(1)
+    expect(text).toMatch(refusal)
+  },
+)
+
+test('tags that make the first command too long are refused before the launch', async () => {
+  const { refused } = await start()
+  const tags = Array.from({ length: 35 }, (_, at) => `${at}${'k'.repeat(100)}=${'v'.repeat(248)}`).join(',')
+  await refused(`up shop ${ONE} --storage ebs --tags ${tags}`, 'settings-too-long', 'tags')
+})

@@ -88,3 +88,11 @@ test('a script whose response was lost is sent again only after it has ended', a
   )
   expect(again.requestedAt - lost.requestedAt).toBeGreaterThanOrEqual(20_000)
 })
+
+test('a run that never reached AWS doesn’t warn about a lease', async () => {
+  const played = await start({ sendsAll: () => true })
+  injectOutage(played, { at: 0, seconds: 3600, failure: 'reset' })
+  const { exitCode, text } = await played.run(UP)
+  expect(exitCode).toBe(1)
+  expect(text).not.toContain('lease')
+})

@@ -49,6 +49,7 @@ export async function startTogether(clusters: number, expired: number, source?: 
   const user = await play({ program, sendsAll: () => isBusy })
   const { account, time, world } = user
   world.quotas.set('L-1216C47A', 5000)
+  world.quotas.set('L-69A177A2', 100)
   await createExpired(
     user,
     Array.from({ length: expired }, (_, index) => `old-${index}`),

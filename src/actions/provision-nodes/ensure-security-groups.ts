@@ -1,24 +1,23 @@
 import type { Context } from '../../context/context.ts'
 import { retryUntilVisible } from '../../context/retry-until-visible.ts'
-import { unknownSettings } from '../../context/unknown-settings.ts'
 import {
-  describeJobRule,
-  describePersonRule,
+  describePeople,
   desiredRules,
   formatRule,
   type GroupRule,
-  planRules,
+  isSameRule,
 } from '../../decisions/network/group-rules.ts'
 import { closedPorts } from '../../decisions/node-config/closed-ports.ts'
-import { RUNNER } from '../../decisions/settings/access.ts'
 import { names } from '../../decisions/state/names.ts'
 import { kubernetesTag, type Tags } from '../../decisions/state/tags.ts'
+import { awsCode } from '../../platform/aws/errors.ts'
 import { authorizeRules, revokeRules } from '../../platform/aws/ingress-rules.ts'
 import { type ExistingGroup, ensureSecurityGroup } from '../../platform/aws/security-groups.ts'
-import { isByHand } from '../../platform/github/run-identity.ts'
 import { runTogether } from '../../platform/nodes/run-together.ts'
 import { allOf } from '../../runtime/all-of.ts'
-import type { Choice } from './choose-machines.ts'
+import { OUTCOME } from '../../runtime/events.ts'
+import type { Choice, ClientRanges } from './choose-machines.ts'
+import { planGroup } from './plan-rules.ts'
 
 /**
  * Creates the security groups of the nodes and of any load balancer, with their rules, and returns their ids.
@@ -50,36 +49,47 @@ export async function ensureSecurityGroups(
     balancerGroup: balancer?.id,
     vpcRanges: network.cidrs,
   })
-  await allOf([
-    ensureRules(context, nodes, desired.nodes, ranges.runner),
-    balancer && ensureRules(context, balancer, desired.balancer, ranges.runner),
+  const rules = await allOf([
+    ensureRules(context, nodes, desired.nodes, ranges),
+    balancer ? ensureRules(context, balancer, desired.balancer, ranges) : [],
   ])
+  const people = describePeople(rules.flat())
+  if (people.length) log.info(`open to people who have asked for runner: ${people.join(', ')}`, OUTCOME)
   for (const closed of closedPorts(spec)) log.warning(closed)
   return { nodes: nodes.id, balancer: balancer?.id }
 }
 
+/** Opens before it closes, so that a failure locks nobody out. @returns the rules that the group has now */
 async function ensureRules(
   context: Context,
   { id, rules: existing }: ExistingGroup,
   desired: readonly GroupRule[],
-  runnerRange: string | undefined,
-): Promise<void> {
+  ranges: ClientRanges,
+): Promise<GroupRule[]> {
   const { aws, log } = context
-  const runner = runnerRange ? { source: runnerRange, description: describeRunner(context) } : undefined
-  const { revoke, authorize } = planRules({ existing, desired, runner, unknown: unknownSettings(context) })
-  // Revoking comes first: a group has room for 60 rules, and a rule is replaced when its address gets another lifetime.
-  await revokeRules(aws.ec2, id, revoke)
-  await retryUntilVisible(context, 'the security groups', () => authorizeRules(aws.ec2, id, authorize))
-  const reopened = authorize.map(formatRule)
-  const closed = revoke.map(formatRule).filter((rule) => !reopened.includes(rule))
-  if (closed.length) log.info(`closed in ${id}: ${closed.join(', ')}`)
+  const { kept, revoke, authorize } = planGroup(context, { existing, desired, ranges })
+  const open = (rules: readonly GroupRule[]) =>
+    retryUntilVisible(context, 'the security groups', () => authorizeRules(aws.ec2, id, rules))
+  const close = (rules: readonly GroupRule[]) => revokeRules(aws.ec2, id, rules)
+  const [added, removed] = [without(authorize, revoke), without(revoke, authorize)]
+  try {
+    await open(added)
+    await close(removed)
+  } catch (error) {
+    if (awsCode(error) !== 'RulesPerSecurityGroupLimitExceeded' || !removed.length) throw error
+    // The group has no room for both. If the quota could not be read, the new rules may not even fit alone.
+    await close(removed)
+    await open(added).catch(async (refusal: unknown) => {
+      await open(removed)
+      throw refusal
+    })
+  }
+  if (removed.length) log.info(`closed in ${id}: ${removed.map(formatRule).join(', ')}`)
+  // Our roles can change a description only by replacing the rule.
+  await close(without(revoke, removed))
+  await open(without(authorize, added))
+  return [...kept, ...authorize]
 }
 
-/**
- * The description of the rule for `runner`. A person's rule outlasts the command only if this command asks
- * for `runner`, because a stored `runner` may have been meant for jobs.
- */
-function describeRunner({ run, changes }: Context): string {
-  const given = [changes?.chosen['allowed-cidrs'], changes?.chosen['expose-cidrs']].flat()
-  return isByHand(run) && given.includes(RUNNER) ? describePersonRule(run) : describeJobRule(run)
-}
+const without = (rules: readonly GroupRule[], others: readonly GroupRule[]) =>
+  rules.filter((rule) => !others.some((other) => isSameRule(other, rule)))

@@ -1,5 +1,5 @@
 import type { Context } from '../../context/context.ts'
-import type { NewResources } from '../../decisions/machines/new-resources.ts'
+import type { NewResources, NewRules } from '../../decisions/machines/new-resources.ts'
 import type { PlannedMachines } from '../../decisions/machines/plan.ts'
 import {
   QUOTAS,
@@ -8,6 +8,7 @@ import {
   quotaUse,
   vcpusByQuota,
 } from '../../decisions/machines/quota.ts'
+import { allNodes, type ClusterNodes } from '../../decisions/state/nodes.ts'
 import { optionalClients } from '../../platform/aws/call-options.ts'
 import { type AwsClients, quotasClient } from '../../platform/aws/clients.ts'
 import { awsCode } from '../../platform/aws/errors.ts'
@@ -26,6 +27,7 @@ import {
   sizeOfGp3,
 } from '../../platform/aws/usage.ts'
 import { messageOf } from '../../runtime/errors.ts'
+import { step } from '../../runtime/next-step.ts'
 
 /** The quotas that a run adds to, and why some or all of them are unknown. Quotas are never guessed. */
 export type Quotas = { readonly isUnexpected?: true } & (
@@ -36,17 +38,31 @@ export type Quotas = { readonly isUnexpected?: true } & (
 export const exceededQuotas = (planned: Quotas): readonly QuotaUse[] =>
   'quotas' in planned ? planned.quotas.filter((quota) => quota.passed) : []
 
+/** What a run adds to a cluster. */
+interface Growth {
+  readonly launches: readonly PlannedMachines[]
+  /** Those of them that are stopped get started. */
+  readonly existing: ClusterNodes
+  /** Undefined if nothing else is missing. */
+  readonly created: NewResources | undefined
+  readonly rules: NewRules
+}
+
 /** Never throws: `unknown` says what could not be read. */
 export async function planQuotas(
   { aws }: Pick<Context, 'aws'>,
-  { launches, created }: { launches: readonly PlannedMachines[]; created: NewResources },
+  { launches, existing, created, rules }: Growth,
 ): Promise<Quotas> {
   const clients = optionalClients(aws)
   const client = quotasClient(aws.region)
   const read = (quota: QuotaName) => readQuota(client, quota)
   const settled = await Promise.allSettled([
-    vcpuAdditions(clients, launches, read).then((additions) => Promise.all(additions.map(inUse))),
-    ...otherAdditions(clients, created, read).map(async (addition) => [await inUse(addition)]),
+    vcpuAdditions(clients, { launches, existing }, read).then((additions) =>
+      Promise.all(additions.map(inUse)),
+    ),
+    ...[...(created ? otherAdditions(clients, created, read) : []), ruleAddition(rules, read)]
+      .filter(({ needed }) => needed > 0)
+      .map(async (addition) => [await inUse(addition)]),
   ])
   const quotas = settled.flatMap((result) => (result.status === 'fulfilled' ? result.value : []))
   const errors = settled.flatMap((result): unknown[] => (result.status === 'rejected' ? [result.reason] : []))
@@ -83,16 +99,32 @@ interface Addition {
 
 type Read = (quota: QuotaName) => Promise<number>
 
-/** The vCPUs that new machines add, by quota. Instance classes without a known quota are skipped. */
+const ruleAddition = ({ kept, added, people }: NewRules, read: Read): Addition => ({
+  quota: people.length
+    ? {
+        ...QUOTAS.rules,
+        instead: `${QUOTAS.rules.instead}. People have also opened ${people.join(', ')}. To close those, run ${step('cluster')} once without runner in these settings`,
+      }
+    : QUOTAS.rules,
+  needed: added,
+  used: async () => kept,
+  value: () => read(QUOTAS.rules),
+})
+
+/** The vCPUs that new and restarted machines add, by quota. Instance classes without a known quota are skipped. */
 async function vcpuAdditions(
   { ec2 }: AwsClients,
-  launches: readonly PlannedMachines[],
+  { launches, existing }: Pick<Growth, 'launches' | 'existing'>,
   read: Read,
 ): Promise<Addition[]> {
-  if (!launches.length) return []
+  // A spot machine is terminated rather than stopped.
+  const restarts = allNodes(existing)
+    .filter(({ state }) => state === 'stopped')
+    .map(({ instanceType }) => ({ first: { instanceType, capacityType: 'on-demand' as const }, count: 1 }))
+  if (!(launches.length || restarts.length)) return []
   const running = await runningByType(ec2)
   const wanted = { 'on-demand': new Map<string, number>(), spot: new Map<string, number>() }
-  for (const { first, count } of launches) {
+  for (const { first, count } of [...launches, ...restarts]) {
     const market = wanted[first.capacityType]
     market.set(first.instanceType, (market.get(first.instanceType) ?? 0) + count)
   }
@@ -109,7 +141,7 @@ async function vcpuAdditions(
 
 const GIB_PER_TIB = 1024
 
-/** What a run adds to the other quotas. Quotas that it doesn't add to are left out, and not read. */
+/** What a run adds to the other quotas. */
 function otherAdditions({ ec2, elb, iam }: AwsClients, created: NewResources, read: Read): Addition[] {
   const addition = (quota: QuotaName, needed: number, used: () => Promise<number>): Addition => ({
     quota,
@@ -130,12 +162,10 @@ function otherAdditions({ ec2, elb, iam }: AwsClients, created: NewResources, re
       value: async () => (await iamUsage()).value,
     }
   }
-  const all = [
+  return [
     addition(QUOTAS.balancers, created.balancers, () => countBalancers(elb)),
     addition(QUOTAS.targetGroups, created.targetGroups, () => countTargetGroups(elb)),
     addition(QUOTAS.securityGroups, created.securityGroups, () => countSecurityGroups(ec2)),
-    // A new security group has no rules yet.
-    addition(QUOTAS.rules, created.balancerRules, async () => 0),
     addition(QUOTAS.vpcs, created.vpcs, () => countVpcs(ec2)),
     addition(QUOTAS.gateways, created.gateways, () => countGateways(ec2)),
     addition(QUOTAS.interfaceEndpoints, created.interfaceEndpoints, () => countEndpoints(ec2, created.vpcId)),
@@ -147,5 +177,4 @@ function otherAdditions({ ec2, elb, iam }: AwsClients, created: NewResources, re
     ofIam('roles'),
     ofIam('profiles'),
   ]
-  return all.filter(({ needed }) => needed > 0)
 }

@@ -4,6 +4,7 @@ import { assertLaunchable } from '../../context/unknown-settings.ts'
 import { hasMajority, runRecoverHint } from '../../decisions/machines/join-plan.ts'
 import { allResources, missingResources } from '../../decisions/machines/new-resources.ts'
 import type { QuotaUse } from '../../decisions/machines/quota.ts'
+import { BALANCED_PORTS } from '../../decisions/network/port-matrix.ts'
 import type { ClusterNodes } from '../../decisions/state/nodes.ts'
 import { quorumOf } from '../../decisions/state/quorum.ts'
 import type { Tags } from '../../decisions/state/tags.ts'
@@ -14,28 +15,40 @@ import type { Choice } from './choose-machines.ts'
 import { refusalsOf, tryLaunches } from './plan-permissions.ts'
 import { exceededQuotas, planQuotas } from './plan-quotas.ts'
 import { planResources } from './plan-resources.ts'
+import { countRules } from './plan-rules.ts'
 
 /**
- * Checks the account's quotas before anything is created, as far as they may be read: AWS itself would report one after another,
- * halfway through. Skipped when no machine is missing.
+ * Checks the account's quotas before anything is changed, as far as they may be read: AWS itself would report one after another,
+ * halfway through.
  * @throws UserError with each quota that would be exceeded
  */
 export async function checkQuotas(context: Context, choice: Choice): Promise<void> {
   const { spec, log } = context
-  const { launches } = choice
-  if (!launches.length) return
   const plan = { ...choice, spec }
-  const planned = await planQuotas(context, { launches, created: allResources(plan) })
+  const [rules, isWhole] = await Promise.all([countRules(context, choice), lacksNothing(context, choice)])
+  const planned = await planQuotas(context, {
+    ...choice,
+    rules,
+    created: isWhole ? undefined : allResources(plan),
+  })
   if (planned.unknown)
     log[planned.isUnexpected ? 'warning' : 'info'](`some quotas could not be checked: ${planned.unknown}`)
   if (!exceededQuotas(planned).length) return
-  // Some resources may exist from an interrupted run. They are looked up only now, because that doubles the number of calls.
+  // Some resources may exist already. They are looked up only now, because that doubles the number of calls.
   const created = missingResources(plan, await planResources(context, choice))
-  const exceeded = exceededQuotas(await planQuotas(context, { launches, created }))
+  const exceeded = exceededQuotas(await planQuotas(context, { ...choice, rules, created }))
   if (exceeded.length) throw quotaError(exceeded)
 }
 
-function quotaError(exceeded: readonly QuotaUse[]): UserError {
+/** Whether a cluster has all its machines and endpoints, and a load balancer with all its ports. */
+async function lacksNothing({ spec, balancer }: Context, { launches, endpoints }: Choice): Promise<boolean> {
+  if (launches.length || endpoints.services.length || endpoints.gateways.length) return false
+  if (spec.balancer !== 'nlb') return true
+  const ports = (await balancer())?.targetGroups?.map(({ port }) => port)
+  return [...BALANCED_PORTS, ...spec.expose].every((port) => ports?.includes(port))
+}
+
+export function quotaError(exceeded: readonly QuotaUse[]): UserError {
   const lines = exceeded.map(
     ({ name, value, used, needed }) =>
       `${name}: the limit is ${value}, ${used} are in use, and ${needed} more are needed`,

@@ -1,6 +1,5 @@
 import { BALANCED_PORTS } from '../network/port-matrix.ts'
 import type { ClusterSpec } from '../settings/spec.ts'
-import { names } from '../state/names.ts'
 import { gibOf } from './disks.ts'
 import type { PlannedMachines, PlannedResource, ResourceKind } from './plan.ts'
 
@@ -9,8 +8,6 @@ export interface NewResources {
   readonly balancers: number
   readonly targetGroups: number
   readonly securityGroups: number
-  /** Rules of the load balancer's security group, if that is created. */
-  readonly balancerRules: number
   readonly vpcs: number
   readonly gateways: number
   readonly roles: number
@@ -22,34 +19,30 @@ export interface NewResources {
   readonly gp3Gib: number
 }
 
+/** The inbound rules of a security group after a run. */
+export interface NewRules {
+  readonly kept: number
+  readonly added: number
+  /** The addresses among them that people have opened, with their names. */
+  readonly people: readonly string[]
+}
+
 interface NewResourceOptions {
-  readonly spec: Pick<ClusterSpec, 'balancer' | 'clusterName' | 'createVpc' | 'expose' | 'instanceProfile'>
+  readonly spec: Pick<ClusterSpec, 'balancer' | 'createVpc' | 'expose' | 'instanceProfile'>
   readonly launches: readonly PlannedMachines[]
-  readonly network: { readonly vpcId: string; readonly cidrs: readonly string[] }
+  readonly network: { readonly vpcId: string }
   readonly endpoints: { readonly services: readonly string[]; readonly gateways: readonly string[] }
-  /** Client ranges outside the VPC, for the API and for exposed ports. */
-  readonly ranges: { readonly allowed: readonly string[]; readonly exposed: readonly string[] }
 }
 
 /** All resources of the cluster, whether they exist or not. */
-export function allResources({
-  spec,
-  launches,
-  network,
-  endpoints,
-  ranges,
-}: NewResourceOptions): NewResources {
+export function allResources({ spec, launches, network, endpoints }: NewResourceOptions): NewResources {
   const roles = spec.instanceProfile ? 0 : 2
   const balancers = spec.balancer === 'nlb' ? 1 : 0
   const vpc = spec.createVpc && !network.vpcId ? 1 : 0
-  const rulesFor = (ports: readonly number[], outside: readonly string[]) =>
-    ports.length * new Set([...network.cidrs, ...outside]).size
   return {
     balancers,
     targetGroups: balancers * (BALANCED_PORTS.length + spec.expose.length),
     securityGroups: 1 + balancers + (endpoints.services.length ? 1 : 0),
-    balancerRules:
-      balancers * (rulesFor(BALANCED_PORTS, ranges.allowed) + rulesFor(spec.expose, ranges.exposed)),
     vpcs: vpc,
     gateways: spec.createVpc ? 1 : 0,
     roles,
@@ -68,16 +61,11 @@ export function missingResources(
 ): NewResources {
   const created = resources.filter(({ change }) => change === 'create')
   const missing = (kind: ResourceKind) => created.filter((one) => one.kind === kind).length
-  const balancerGroup = names.balancerSecurityGroup(options.spec.clusterName)
-  const all = allResources(options)
   return {
-    ...all,
+    ...allResources(options),
     balancers: missing('network load balancer'),
     targetGroups: missing('target group and listener'),
     securityGroups: missing('security group'),
-    balancerRules: created.some(({ kind, name }) => kind === 'security group' && name === balancerGroup)
-      ? all.balancerRules
-      : 0,
     vpcs: missing('VPC'),
     gateways: missing('internet gateway'),
     roles: missing('role'),

@@ -1,8 +1,19 @@
+import { distinct } from '../../runtime/distinct.ts'
 import { RUNNER } from '../settings/access.ts'
 import { EXPOSED, exposingRules } from '../settings/exposed-ports.ts'
 import type { ClusterSpec } from '../settings/spec.ts'
 import { BALANCED_PORTS, INGRESS_RULES, isBalanced } from './port-matrix.ts'
 import { BETWEEN_NODES, rulesBetweenNodes } from './ports-between-nodes.ts'
+import {
+  type Claim,
+  describeClaims,
+  formatClaims,
+  hasExpired,
+  isJobRule,
+  isRuleOfRun,
+  newClaim,
+  readClaims,
+} from './runner-rules.ts'
 
 /** An inbound rule of a security group. */
 export interface GroupRule {
@@ -13,20 +24,8 @@ export interface GroupRule {
   readonly description: string
 }
 
-// Only its description tells a rule of ours from one that somebody else added, so these texts are a stored format.
+// Only its description tells a rule of ours from one that somebody else added, so this text is a stored format.
 const CLIENT = 'may reach the cluster'
-const JOB = 'rke2-action: runner of '
-const PERSON = 'rke2-action: machine of '
-
-// EC2 API reference, IpRange: up to 255 of these characters.
-const describe = (text: string) => text.replace(/[^\w .:/@+=-]/g, '-').slice(0, 255)
-
-/** The description of a rule that lasts until this job ends. */
-export const describeJobRule = (run: { id: string; job?: string | undefined }): string =>
-  describe(`${JOB}${run.job ? `job ${run.job} in ` : ''}${run.id}`)
-
-/** The description of a rule that lasts until this person asks for another address, or `runner` leaves the setting. */
-export const describePersonRule = (run: { id: string }): string => describe(`${PERSON}${run.id}`)
 
 type AccessSpec = Pick<ClusterSpec, 'allowedCidrs' | 'expose' | 'exposeCidrs' | 'portsBetweenNodes'>
 
@@ -74,32 +73,63 @@ export function desiredRules(spec: AccessSpec, peers: Peers): Record<'nodes' | '
   }
 }
 
+/** What `runner` stands for in a run. */
+export interface Runner {
+  readonly source: string
+  /** That of a rule which ends with the job or command. */
+  readonly description: string
+  /** Set outside of CI. A person who has not asked for `runner` in this run only renews a claim on this address. */
+  readonly person?: { readonly id: string; readonly hasAsked: boolean } | undefined
+}
+
 interface RuleSituation {
   readonly existing: readonly GroupRule[]
   readonly desired: readonly GroupRule[]
-  /** What `runner` stands for in this run. */
-  readonly runner?: Pick<GroupRule, 'source' | 'description'> | undefined
+  readonly runner?: Runner | undefined
   /** Settings whose values are not known. Their rules stay. */
   readonly unknown: readonly string[]
+  /** Milliseconds since the epoch. */
+  readonly now: number
+}
+
+/** The claims on a rule after this run. One without an end gets that of a new claim. */
+function claimsAfter(rule: GroupRule, { runner, now }: RuleSituation): Claim[] {
+  const claims = readClaims(rule.description)
+    .filter((claim) => !hasExpired(claim, now))
+    .map((claim) => (claim.until ? claim : newClaim(claim.person, now)))
+  if (!runner?.person) return claims
+  const own = newClaim(runner.person.id, now)
+  const isOwn = ({ person }: Claim) => person === own.person
+  if (rule.source !== runner.source)
+    return runner.person.hasAsked ? claims.filter((one) => !isOwn(one)) : claims
+  if (claims.some(isOwn)) return claims.map((one) => (isOwn(one) ? own : one))
+  return runner.person.hasAsked ? [...claims, own] : claims
+}
+
+/** The rules that one port has for `runner`: those of people, and then that of this job or command. */
+function rulesForRunner(template: GroupRule, situation: RuleSituation): GroupRule[] {
+  const { existing, runner } = situation
+  const own = runner ? [{ ...template, source: runner.source, description: runner.description }] : []
+  const ofPeople = existing.filter(
+    ({ description, ports }) => ports[0] === template.ports[0] && readClaims(description).length,
+  )
+  const claimed = [...ofPeople, ...own].flatMap((rule) => {
+    const claims = claimsAfter(rule, situation)
+    return claims.length ? { ...rule, description: describeClaims(claims) } : []
+  })
+  return [...claimed, ...own]
 }
 
 /**
- * What to revoke from a group, and what to authorize after that. Rules that others made stay. Another job's address goes: that job has
- * ended without its post step, or this run would not hold the cluster's lease.
+ * What to revoke from a group, and what to authorize. A rule that gets another description is in both lists. Rules that others made stay.
+ * Another job's address goes: that job has ended without its post step, or this run would not hold the cluster's lease.
  */
-export function planRules({ existing, desired, runner, unknown }: RuleSituation) {
-  const forRunner = desired.filter(({ source }) => source === RUNNER)
-  const ofOtherPeople = existing.filter(
-    (rule) =>
-      rule.description.startsWith(PERSON) &&
-      rule.description !== runner?.description &&
-      forRunner.some(({ ports }) => ports[0] === rule.ports[0]),
-  )
+export function planRules(situation: RuleSituation) {
+  const { existing, desired, unknown } = situation
   // An address has one rule for a port, so the one that lasts longest comes first.
   const wanted = withoutDuplicates([
     ...desired.filter(({ source }) => source !== RUNNER),
-    ...ofOtherPeople,
-    ...forRunner.map((rule) => ({ ...rule, ...runner })),
+    ...desired.filter(({ source }) => source === RUNNER).flatMap((rule) => rulesForRunner(rule, situation)),
   ])
   const isWanted = (rule: GroupRule) =>
     wanted.some((one) => isSameRule(one, rule) && (isGroupRule(rule) || one.description === rule.description))
@@ -108,14 +138,31 @@ export function planRules({ existing, desired, runner, unknown }: RuleSituation)
     return settings && !settings.some((name) => unknown.includes(name)) && !isWanted(rule)
   })
   const kept = existing.filter((rule) => !revoke.includes(rule))
-  return { revoke, authorize: wanted.filter((rule) => !kept.some((one) => isSameRule(one, rule))) }
+  return { kept, revoke, authorize: wanted.filter((rule) => !kept.some((one) => isSameRule(one, rule))) }
 }
+
+/** The rules for `runner` that nobody needs any more, for a run that holds the cluster's lease. */
+export const abandonedRules = (rules: readonly GroupRule[], run: { id: string }, now: number): GroupRule[] =>
+  rules.filter(({ description }) => {
+    if (isJobRule(description)) return !isRuleOfRun(description, run)
+    const claims = readClaims(description)
+    return claims.length > 0 && claims.every((claim) => hasExpired(claim, now))
+  })
+
+/** `203.0.113.5/32 (me@laptop until 2027-01-31)`, once for each address that people have opened. */
+export const describePeople = (rules: readonly GroupRule[]): string[] =>
+  distinct(
+    rules.flatMap(({ source, description }) => {
+      const claims = readClaims(description)
+      return claims.length ? `${source} (${formatClaims(claims)})` : []
+    }),
+  )
 
 /** The settings that decide whether a rule stays. Undefined for one that RKE2 always needs, or that is not ours. */
 function findSettings({ description, ports: [port] }: GroupRule): string[] | undefined {
   if (description === BETWEEN_NODES) return ['ports-between-nodes']
   if (description === EXPOSED) return ['expose']
-  if (description.startsWith(JOB) || description.startsWith(PERSON)) return []
+  if (isJobRule(description) || readClaims(description).length) return []
   if (description !== CLIENT) return undefined
   return isBalanced({ port }) ? ['allowed-cidrs'] : ['expose', 'expose-cidrs', 'allowed-cidrs']
 }

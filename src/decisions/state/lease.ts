@@ -34,7 +34,20 @@ export interface Lease {
 export const RENEW_SECONDS = 60
 export const WORKING_SECONDS = 5 * RENEW_SECONDS
 
-export const leaseExpiry = ({ writtenAt, text }: Lease) => writtenAt + text.seconds * 1000
+// GitHub ends a job after 6 hours on its own runners, and after 5 days on self-hosted ones (GitHub's documentation, "Actions limits").
+const HOSTED_JOB_SECONDS = 6 * 3600
+const LONGEST_JOB_SECONDS = 5 * 86_400
+
+/**
+ * How long a lease stays valid between a job's steps: until the job can't be running any more, or the cluster has expired.
+ * @param ttl in seconds. Without one, a self-hosted job is taken to have the default `timeout-minutes`, which is 6 hours too
+ */
+export const idleLeaseSeconds = (ttl: number | undefined, isHosted: boolean): number =>
+  Math.min(ttl ?? HOSTED_JOB_SECONDS, isHosted ? HOSTED_JOB_SECONDS : LONGEST_JOB_SECONDS)
+
+/** No lease outlasts the longest job, whatever it says. */
+export const leaseExpiry = ({ writtenAt, text }: Lease) =>
+  writtenAt + Math.min(text.seconds, LONGEST_JOB_SECONDS) * 1000
 
 /** Whether no run would write this lease. */
 export const isForged = ({ number, text }: Lease): boolean =>

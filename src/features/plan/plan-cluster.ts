@@ -3,8 +3,10 @@ import { findVersionConflict } from '../../actions/provision-nodes/choose-versio
 import { findConflictingResources } from '../../actions/provision-nodes/conflicting-resources.ts'
 import { planBudget } from '../../actions/provision-nodes/plan-budget.ts'
 import { planPermissions, type TriedCall } from '../../actions/provision-nodes/plan-permissions.ts'
-import { planQuotas, type Quotas } from '../../actions/provision-nodes/plan-quotas.ts'
+import { exceededQuotas, planQuotas, type Quotas } from '../../actions/provision-nodes/plan-quotas.ts'
 import { planResources } from '../../actions/provision-nodes/plan-resources.ts'
+import { countRules } from '../../actions/provision-nodes/plan-rules.ts'
+import { quotaError } from '../../actions/provision-nodes/preflight.ts'
 import type { Context } from '../../context/context.ts'
 import { ownership } from '../../context/ownership.ts'
 import { type ExpectedTime, expectedTime } from '../../decisions/failures/expected-time.ts'
@@ -18,6 +20,7 @@ import {
   spread,
   toPlanRow,
 } from '../../decisions/machines/plan.ts'
+import { QUOTAS } from '../../decisions/machines/quota.ts'
 import { allNodes } from '../../decisions/state/nodes.ts'
 import { timeTag } from '../../decisions/state/tags.ts'
 import { lifecycleFor } from '../../phases/machine-lifecycle.ts'
@@ -64,22 +67,26 @@ export async function planCluster(context: Context): Promise<ClusterPlan> {
   const { spec, aws } = context
   lifecycleFor(spec).assertPlannable?.()
   const choice = await chooseMachines(context)
-  const [owner, others, cost, strangers] = await Promise.all([
+  const [owner, others, cost, strangers, rules] = await Promise.all([
     ownership(context),
     planResources(context, choice),
     estimateCost(context, choice),
     findConflictingResources(context, choice),
+    countRules(context, choice),
   ])
   const { launches, network } = choice
   const nodes = allNodes(choice.existing)
   const resources = [...others, ...existingMachines(nodes, machineRequests(spec)), ...newMachines(launches)]
   const [simulated, quotas, calls, refusals, conflict] = await Promise.all([
     simulateRights(context),
-    planQuotas(context, { launches, created: missingResources({ ...choice, spec }, resources) }),
+    planQuotas(context, { ...choice, rules, created: missingResources({ ...choice, spec }, resources) }),
     planPermissions(context, choice, resources),
     planBudget(context, choice),
     findVersionConflict(context),
   ])
+  // Ranges that don't fit into a security group are a fault of the settings, like a subnet that is too small.
+  const tooManyRules = exceededQuotas(quotas).filter(({ code }) => code === QUOTAS.rules.code)
+  if (tooManyRules.length) throw quotaError(tooManyRules)
   return {
     version: 1,
     cluster: spec.clusterName,

@@ -20,6 +20,7 @@ import { compact } from '../../runtime/compact.ts'
 import { firstLineOf } from '../../runtime/errors.ts'
 import { OUTCOME } from '../../runtime/events.ts'
 import { type SweptImage, sweepImages } from '../machine-images/sweep-images.ts'
+import { sweepAddresses } from './sweep-addresses.ts'
 import {
   failedCluster,
   type SweepContext,
@@ -115,6 +116,7 @@ export async function sweep(context: SweepContext): Promise<Sweep> {
     results.failures,
     clusters.map(({ name }) => name),
   )
+  await sweepAddresses(context, results)
   await checkTimers(context, results.kept)
   return { clusters, leases: results.leases, images, roles, doubtful, failures: results.failures }
 }

@@ -62,8 +62,15 @@ function toRules(permission: IpPermission): GroupRule[] {
   ]
 }
 
-export const findClusterGroups = async (ec2: EC2Client, cluster: string): Promise<ExistingGroup[]> =>
-  (await groupsBy(ec2, [withOurTag({ cluster })])).map(toExistingGroup)
+/** The security groups of one cluster or of all, with their inbound rules. */
+export const findClusterGroups = async (
+  ec2: EC2Client,
+  cluster?: string,
+): Promise<(ExistingGroup & Leftover)[]> =>
+  (await groupsBy(ec2, [withOurTag({ cluster })])).map((group) => ({
+    ...toLeftoverGroup(group),
+    ...toExistingGroup(group),
+  }))
 
 /** Finds a group by name, or creates it. @throws InvalidGroup.NotFound if EC2 says that it exists, but does not show it yet */
 export async function ensureSecurityGroup(

@@ -122,6 +122,8 @@ const jobRecord = z.object({
   job: z.string().optional(),
   /** The hosts from which AWS has answered the step, in case a later one empties the job's directory. */
   reached: z.array(z.string()).optional(),
+  /** Whether the step got the lease, whatever became of its work. */
+  gotLease: z.boolean().optional(),
   /** Whether the post step of an earlier step releases the lease. */
   leavesLease: z.boolean().optional(),
   /** Whether the step may have opened the cluster to the runner's address. */

@@ -6,6 +6,7 @@ import { macOf } from '../../world/network-interface.ts'
 import type { World } from '../../world/world.ts'
 import { delay, inBackground } from '../background.ts'
 import type { Cloud } from '../cloud.ts'
+import { enforceQuota } from '../quotas/quota-table.ts'
 import { findEarlierResult, rememberResult } from './client-tokens.ts'
 import { endDryRun } from './dry-run.ts'
 import { prefixListOf, serviceNamed } from './endpoint-services.ts'
@@ -31,6 +32,7 @@ export async function createVpcEndpoint(cloud: Cloud, input: CreateVpcEndpointRe
   const planned = planEndpoint(world, input)
   const tags = specifiedTags(input.TagSpecifications, ['vpc-endpoint'])
   endDryRun(input)
+  checkQuota(world, planned)
   const endpoint = build(world, planned)
   endpoints.set(endpoint.id, endpoint)
   addTags(world, endpoint.id, tags['vpc-endpoint'] ?? {})
@@ -42,6 +44,13 @@ export async function createVpcEndpoint(cloud: Cloud, input: CreateVpcEndpointRe
 }
 
 type Planned = Omit<Endpoint, 'id' | 'interfaceIds' | 'state'> & { subnets: readonly Subnet[] }
+
+/** Gateway endpoints are counted for the region, and interface endpoints for each VPC. */
+function checkQuota(world: World, { kind, vpcId }: Planned): void {
+  const sameKind = [...world.network.endpoints.values()].filter((one) => one.kind === kind)
+  if (kind === 'Gateway') enforceQuota(world, 'L-1B52E74A', sameKind.length + 1)
+  else enforceQuota(world, 'L-29B6F2EB', sameKind.filter((one) => one.vpcId === vpcId).length + 1)
+}
 
 function planEndpoint(world: World, input: CreateVpcEndpointRequest): Planned {
   const vpc = vpcById(world, input.VpcId)

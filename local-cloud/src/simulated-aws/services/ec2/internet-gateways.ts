@@ -13,6 +13,7 @@ import type { InternetGateway } from '../../world/network.ts'
 import type { World } from '../../world/world.ts'
 import type { Cloud } from '../cloud.ts'
 import { paginate } from '../paginate.ts'
+import { enforceQuota } from '../quotas/quota-table.ts'
 import { checkNoDependencies } from './check-dependencies.ts'
 import { chosenById } from './chosen-by-id.ts'
 import { endDryRun } from './dry-run.ts'
@@ -55,6 +56,7 @@ function gatewayById({ network }: World, id: string | undefined): InternetGatewa
 export function createInternetGateway({ world }: Cloud, input: CreateInternetGatewayRequest) {
   const tags = specifiedTags(input.TagSpecifications, ['internet-gateway'])
   endDryRun(input)
+  enforceQuota(world, 'L-A4707A72', world.network.gateways.size + 1)
   const gateway: InternetGateway = { id: newId('igw'), vpcId: undefined }
   world.network.gateways.set(gateway.id, gateway)
   addTags(world, gateway.id, tags['internet-gateway'] ?? {})

@@ -5,6 +5,7 @@ import { INSTANCE_TYPES, type InstanceType, isOffered } from '../../world/instan
 import type { Subnet } from '../../world/network.ts'
 import { imageById, type World } from '../../world/world.ts'
 import { quotaOf } from '../quotas/quota-table.ts'
+import type { PlannedVolume } from './volume-plan.ts'
 
 const invalid = (message: string) => new AwsFault('InvalidParameterValue', message)
 
@@ -142,19 +143,29 @@ function noCapacity(world: World, type: string, zone: string): AwsFault {
   )
 }
 
+export const cpusOf = ({ type }: { type: string }): number =>
+  INSTANCE_TYPES.find(({ name }) => name === type)?.cpus ?? 0
+
 /** @throws AwsFault VcpuLimitExceeded when the launch needs more vCPUs than the quota leaves, or when that fault was injected */
 export function checkVcpuQuota(
   world: World,
-  { type, spot }: { type: InstanceType; spot: boolean },
+  { type, spot }: { type: Pick<InstanceType, 'cpus'>; spot: boolean },
   count = 1,
 ): void {
   const quota = quotaOf(world, spot ? 'L-34B43A08' : 'L-1216C47A')
   const used = [...world.instances.values()]
     .filter((one) => ['pending', 'running'].includes(one.state) && Boolean(one.spotRequestId) === spot)
-    .reduce((cpus, one) => cpus + (INSTANCE_TYPES.find(({ name }) => name === one.type)?.cpus ?? 0), 0)
+    .reduce((cpus, one) => cpus + cpusOf(one), 0)
   if (!world.faults.triggers('vcpu-quota') && used + type.cpus * count <= quota) return
   throw new AwsFault(
     'VcpuLimitExceeded',
     `You have requested more vCPU capacity than your current vCPU limit of ${quota} allows for the instance bucket that the specified instance type belongs to. Please visit http://aws.amazon.com/contact-us/ec2-request to request an adjustment to this limit.`,
   )
+}
+
+/** Whether `count` instances with these volumes would exceed the quota for gp3, which is in TiB. */
+export function exceedsStorage(world: World, volumes: readonly PlannedVolume[], count: number): boolean {
+  const gibOf = (some: readonly { type: string; sizeGib: number }[]) =>
+    some.reduce((sum, { type, sizeGib }) => sum + (type === 'gp3' ? sizeGib : 0), 0)
+  return gibOf([...world.volumes.values()]) + count * gibOf(volumes) > 1024 * quotaOf(world, 'L-7A658B76')
 }

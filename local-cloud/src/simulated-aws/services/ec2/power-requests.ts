@@ -16,7 +16,7 @@ import type { World } from '../../world/world.ts'
 import type { Cloud } from '../cloud.ts'
 import { instancesById } from './describe-instances.ts'
 import { endDryRun } from './dry-run.ts'
-import { checkCapacity } from './launch-checks.ts'
+import { checkCapacity, checkVcpuQuota, cpusOf } from './launch-checks.ts'
 import { powerOff, powerOn } from './power.ts'
 
 /** A missing id stops the whole call. A protected instance fails it too, but those in other zones are terminated (EC2's API reference). */
@@ -51,6 +51,8 @@ export function startInstances(cloud: Cloud, input: StartInstancesRequest) {
   checkState(instances, 'start')
   endDryRun(input)
   const stopped = instances.filter(({ state }) => state === 'stopped')
+  const cpus = stopped.reduce((sum, instance) => sum + cpusOf(instance), 0)
+  if (cpus) checkVcpuQuota(world, { type: { cpus }, spot: false })
   for (const { type, zone } of stopped) checkCapacity(world, type, zone, false)
   for (const instance of stopped) {
     const { firstLaunchedAt = instance.launchedAt } = instance

@@ -10,7 +10,7 @@ import { endDryRun } from './dry-run.ts'
 import { mayUseEbsKey } from './ebs-key.ts'
 import { instanceView } from './instance-view.ts'
 import { recordLaunch } from './launch.ts'
-import { availableCapacity, checkCapacity, checkVcpuQuota } from './launch-checks.ts'
+import { availableCapacity, checkCapacity, checkVcpuQuota, exceedsStorage } from './launch-checks.ts'
 import { planLaunch } from './launch-plan.ts'
 import { failLaunch, powerOn } from './power.ts'
 
@@ -34,6 +34,7 @@ export async function runInstances(
   checkVcpuQuota(world, plan, input.MaxCount)
   checkCapacity(world, plan.type.name, plan.subnet.zone, plan.spot)
   const count = availableCapacity(world, { type: plan.type.name, zone: plan.subnet.zone }, input)
+  const lacksStorage = exceedsStorage(world, plan.volumes, count)
   const id = newId('r')
   const instances = Array.from({ length: count }, (_, index) =>
     recordLaunch(world, plan, input, { id, index }),
@@ -41,10 +42,11 @@ export async function runInstances(
   const ids = instances.map((instance) => instance.id)
   rememberResult(world, 'RunInstances', input, ids)
   await cloud.syncNetwork()
-  // EC2 accepts the launch, and only then asks KMS.
+  // EC2 accepts the launch, and only then asks KMS and EBS.
   const lacksKey = plan.volumes.some(({ encrypted }) => encrypted) && !mayUseEbsKey(world, call)
   for (const { id: instanceId } of instances) {
-    const failure = lacksKey ? 'Client.InternalError' : injectedLaunchFailure(world)
+    const ofStorage = lacksStorage ? 'Client.VolumeLimitExceeded' : undefined
+    const failure = lacksKey ? 'Client.InternalError' : (ofStorage ?? injectedLaunchFailure(world))
     if (failure) failLaunch(cloud, instanceId, failure)
     else powerOn(cloud, instanceId, 'create')
   }

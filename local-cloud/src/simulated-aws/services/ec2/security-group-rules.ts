@@ -12,13 +12,14 @@ import {
   sameRule,
 } from '../../world/security-group.ts'
 import type { Cloud } from '../cloud.ts'
+import { enforceQuota } from '../quotas/quota-table.ts'
 import { endDryRun } from './dry-run.ts'
 import { findGroup } from './find-group.ts'
 import { readPermissions } from './read-permissions.ts'
 import { ruleView } from './security-group-view.ts'
 import { addTags, specifiedTags } from './tags.ts'
 
-/** Adds all rules or none. @throws AwsFault InvalidPermission.Duplicate */
+/** Adds all rules or none. @throws AwsFault InvalidPermission.Duplicate, RulesPerSecurityGroupLimitExceeded */
 export const authorize =
   (direction: Direction) => async (cloud: Cloud, input: AuthorizeSecurityGroupIngressRequest) => {
     const { world } = cloud
@@ -27,6 +28,8 @@ export const authorize =
     const rules = readPermissions(world, direction, permissionsOf(input))
     checkDuplicates(group, rules)
     endDryRun(input)
+    const sameDirection = group.rules.filter((rule) => rule.direction === direction)
+    enforceQuota(world, 'L-0EA8095F', sameDirection.length + rules.length)
     world.securityGroups.set(group.id, { ...group, rules: [...group.rules, ...rules] })
     for (const { id } of rules) addTags(world, id, tags)
     await cloud.syncNetwork()

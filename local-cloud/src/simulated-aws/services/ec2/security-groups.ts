@@ -10,6 +10,7 @@ import { allEgress, referrers, type SecurityGroup } from '../../world/security-g
 import type { World } from '../../world/world.ts'
 import type { Cloud } from '../cloud.ts'
 import { paginate } from '../paginate.ts'
+import { enforceQuota } from '../quotas/quota-table.ts'
 import { checkDescription } from './check-description.ts'
 import { endDryRun } from './dry-run.ts'
 import { applyFilters } from './filters.ts'
@@ -24,6 +25,7 @@ export function createSecurityGroup({ world }: Cloud, input: CreateSecurityGroup
   checkGroupInput(world, vpcId, input)
   const tags = specifiedTags(input.TagSpecifications, ['security-group'])
   endDryRun(input)
+  enforceQuota(world, 'L-E79EC296', world.securityGroups.size + 1)
   const id = newId('sg')
   world.securityGroups.set(id, {
     id,

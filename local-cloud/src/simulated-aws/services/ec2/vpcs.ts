@@ -15,7 +15,7 @@ import { defaultGroup } from '../../world/security-group.ts'
 import type { World } from '../../world/world.ts'
 import type { Cloud } from '../cloud.ts'
 import { paginate } from '../paginate.ts'
-import { quotaOf } from '../quotas/quota-table.ts'
+import { enforceQuota } from '../quotas/quota-table.ts'
 import { checkNoDependencies } from './check-dependencies.ts'
 import { chosenById } from './chosen-by-id.ts'
 import { endDryRun } from './dry-run.ts'
@@ -66,8 +66,7 @@ export function createVpc({ world }: Cloud, input: CreateVpcRequest) {
   const prefix = rangeOf(cidr)?.prefix ?? 0
   if (prefix < 16 || prefix > 28) throw new AwsFault('InvalidVpc.Range', `The CIDR '${cidr}' is invalid.`)
   const { vpcs, routeTables } = world.network
-  if (vpcs.size >= quotaOf(world, 'L-F678F1CE'))
-    throw new AwsFault('VpcLimitExceeded', 'The maximum number of VPCs has been reached.')
+  enforceQuota(world, 'L-F678F1CE', vpcs.size + 1)
   const tags = specifiedTags(input.TagSpecifications, ['vpc'])
   endDryRun(input)
   const vpc = {

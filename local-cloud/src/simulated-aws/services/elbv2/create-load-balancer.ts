@@ -8,6 +8,7 @@ import type { World } from '../../world/world.ts'
 import { delay, inBackground } from '../background.ts'
 import type { Cloud } from '../cloud.ts'
 import { checkMayBalance } from '../new-account.ts'
+import { enforceQuota } from '../quotas/quota-table.ts'
 import { attach, checkFreeAddresses, subnetsFor } from './balancer-network.ts'
 import { checkName, checkSecurityGroups, elbArn, resourceId } from './find.ts'
 import { balancerView } from './load-balancers.ts'
@@ -76,9 +77,10 @@ const comparable = ({ scheme, groupIds, subnetIds }: Wanted) => [
   new Set(subnetIds),
 ]
 
-/** @throws AwsFault InvalidSubnet */
+/** @throws AwsFault InvalidSubnet, TooManyLoadBalancers */
 function build(world: World, name: string, wanted: Wanted, subnets: readonly Subnet[]): LoadBalancer {
   checkFreeAddresses(world, subnets)
+  enforceQuota(world, 'L-69A177A2', world.loadBalancers.size + 1)
   const id = resourceId(world, name)
   const arn = elbArn(world, `loadbalancer/net/${name}/${id}`)
   const balancer: LoadBalancer = {

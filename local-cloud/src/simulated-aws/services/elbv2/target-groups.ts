@@ -11,6 +11,7 @@ import { HEALTH_CHECK, type TargetGroup, targetGroupAttributes } from '../../wor
 import type { World } from '../../world/world.ts'
 import type { Cloud } from '../cloud.ts'
 import { paginate } from '../paginate.ts'
+import { enforceQuota } from '../quotas/quota-table.ts'
 import { checkName, elbArn, groupByArn, resourceId } from './find.ts'
 import { healthCheckOf } from './health-check-settings.ts'
 import { startHealthChecks } from './health-checks.ts'
@@ -41,6 +42,7 @@ export function createTargetGroup(cloud: Cloud, input: CreateTargetGroupInput) {
     targets: new Map(),
   }
   if (!existing) {
+    enforceQuota(world, 'L-B22855CB', world.targetGroups.size + 1)
     tagResource(world, group.arn, input.Tags)
     world.targetGroups.set(group.arn, group)
     startHealthChecks(cloud, group.arn)

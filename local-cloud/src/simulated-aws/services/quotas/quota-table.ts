@@ -1,3 +1,4 @@
+import { AwsFault } from '../../wire/service.ts'
 import type { World } from '../../world/world.ts'
 
 /** A service quota, with AWS's names and codes. */
@@ -6,7 +7,7 @@ export interface Quota {
   serviceName: string
   code: string
   name: string
-  /** The default value. Made up where AWS documents none. Only the quotas of vCPUs, VPCs, roles and instance profiles are enforced. */
+  /** The default value. Made up where AWS documents none. */
   value: number
 }
 
@@ -50,3 +51,22 @@ export const QUOTAS: readonly Quota[] = [
 /** The account's value for a quota, or the default. */
 export const quotaOf = ({ quotas }: World, code: string): number =>
   quotas.get(code) ?? QUOTAS.find((quota) => quota.code === code)?.value ?? 0
+
+/** The codes of EC2's and ELB's errors, and what their messages count. */
+const REFUSALS = {
+  'L-0EA8095F': ['RulesPerSecurityGroupLimitExceeded', 'rules per security group'],
+  'L-1B52E74A': ['VpcEndpointLimitExceeded', 'VPC endpoints'],
+  'L-29B6F2EB': ['VpcEndpointLimitExceeded', 'VPC endpoints'],
+  'L-69A177A2': ['TooManyLoadBalancers', 'load balancers'],
+  'L-A4707A72': ['InternetGatewayLimitExceeded', 'internet gateways'],
+  'L-B22855CB': ['TooManyTargetGroups', 'target groups'],
+  'L-E79EC296': ['SecurityGroupLimitExceeded', 'security groups'],
+  'L-F678F1CE': ['VpcLimitExceeded', 'VPCs'],
+} as const
+
+/** @param count how many there would be after the call @throws AwsFault if that exceeds the quota */
+export function enforceQuota(world: World, quota: keyof typeof REFUSALS, count: number): void {
+  const [code, what] = REFUSALS[quota]
+  if (count > quotaOf(world, quota))
+    throw new AwsFault(code, `The maximum number of ${what} has been reached.`)
+}
