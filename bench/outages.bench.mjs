@@ -105,7 +105,7 @@ async function ofOneService({ COMMANDS, JOBS, SERVICES, INDEPENDENT, prepare, se
   const { calls } = await runUsual(down)
   const beforeTermination = [...new Set(calls.slice(0, calls.indexOf('TerminateInstances')))]
   const duringDown = services.flatMap((service) => beforeTermination.map((at) => ({ at, service, seconds })))
-  // A new process can't tell a service that never connects from a wrong endpoint, unless another service has that address too.
+  // All services have one address in the simulator, so a first call without a connection would count as a wrong endpoint.
   const beforeDown = fromStep(0).filter(({ failure }) => failure === 'status')
   return [
     ...(await tryDeletions('down', down, [...beforeDown, ...duringDown])),

@@ -3,6 +3,7 @@ import type { AwsClients } from '../platform/aws/clients.ts'
 import { ignoreErrors } from '../platform/aws/errors.ts'
 import { findHybridNodes } from '../platform/aws/hybrid-nodes.ts'
 import { findInstances } from '../platform/aws/instances.ts'
+import { ignoreSkipped } from '../platform/aws/skip-outages.ts'
 import { jobFiles } from '../platform/github/job-files.ts'
 import { runUrl } from '../platform/github/run-url.ts'
 import { UserError } from '../runtime/errors.ts'
@@ -49,6 +50,7 @@ const DENIED = ['AccessDenied', 'UnauthorizedOperation']
 /** The run that created a cluster. Its machines are asked first, because a role that only connects or verifies may read nothing else. */
 export async function findCreator(aws: AwsClients, cluster: string): Promise<Creator | undefined> {
   const [instance] = await findInstances(aws.ec2, { cluster })
-  const machine = instance ?? (await ignoreErrors(DENIED, findHybridNodes(aws.ssm, { cluster })))?.[0]
+  const machine =
+    instance ?? (await ignoreErrors(DENIED, findHybridNodes(aws.ssm, { cluster })).catch(ignoreSkipped))?.[0]
   return readCreator(machine?.tags) ?? readCreator(await ignoreErrors(DENIED, fetchFirstTags(aws, cluster)))
 }

@@ -8,6 +8,7 @@ import {
 import type { LeaseContext } from '../context/acquire-lease.ts'
 import { endChain } from '../context/chain.ts'
 import type { ClusterRef } from '../context/context.ts'
+import { needingOnlyEc2 } from '../context/needing-only-ec2.ts'
 import { openAccount, openContext } from '../context/open-context.ts'
 import { hasLease, releaseLeases } from '../context/with-lease.ts'
 import { type EndedJob, hasFailed, isCancelled, jobEnd } from '../decisions/settings/job-end.ts'
@@ -24,6 +25,7 @@ import { currentCloud } from '../platform/aws/cloud.ts'
 import { credentialFault } from '../platform/aws/errors.ts'
 import { callerIdentity } from '../platform/aws/identity.ts'
 import { outagesOfRun } from '../platform/aws/outages.ts'
+import { warnIfSkipped } from '../platform/aws/skip-outages.ts'
 import { startCancelDeadline } from '../platform/github/cancel-deadline.ts'
 import { type JobRecord, states } from '../platform/github/job-files.ts'
 import { allowRenewal, mayRenew } from '../platform/github/renew-credentials.ts'
@@ -145,9 +147,23 @@ async function finishCluster(
       io.log.warning(`the summary does not say how to use ${record.clusterName}: ${firstLineOf(error)}`),
     )
   if (!isLeftover(job)) return
+  await reportLeftover(record, lease, ended, io).catch(
+    warnIfSkipped(io.log, `could not list what remains of ${record.clusterName}`),
+  )
+}
+
+/** The post step of an earlier action may still delete the cluster, and must not wait for this report. */
+async function reportLeftover(
+  record: JobRecord,
+  lease: LeaseContext,
+  ended: boolean,
+  io: ActionIo<string>,
+): Promise<void> {
+  const context = openContext(record, io)
+  const aws = record.leavesLease ? needingOnlyEc2({ aws: context.aws, cluster: lease.cluster }) : context.aws
   // The run may have been refused, or another one have taken the cluster over.
-  if (record.heldLease && (await hasLease(lease)))
-    await reportRunningCluster(openContext(record, io), io, ended ? 'failed' : 'was interrupted')
+  if (record.heldLease && (await hasLease({ ...lease, aws })))
+    await reportRunningCluster({ ...context, aws }, io, ended ? 'failed' : 'was interrupted')
   else if (!ended)
     io.log.notice(
       `The run was interrupted and does not hold the lease on ${record.clusterName}. The cluster may belong to another run, so it was not changed.`,

@@ -122,6 +122,25 @@ test.each([
   },
 )
 
+test.each([ELB, 'ssm'] as const)(
+  'the post step of a cancelled action does not hold up that which deletes, while %s is down',
+  async (service) => {
+    const played = await setUp()
+    const { secondsUntil } = played.outage({ at: 4, service, seconds: DAY })
+    const job = 'uses chain shop --servers 1 --agents 1 --min-zones 1 --teardown always'
+    await played.run(job, { signal: 'SIGINT', at: /SendCommand join-agent/ })
+    expect(secondsUntil('machines')).toBeLessThan(90)
+  },
+)
+
+test('a job deletes a load balancer that has outlived its machines while Systems Manager is down', async () => {
+  const played = await setUp(UP)
+  await played.lose(...played.names())
+  const { secondsUntil } = played.outage({ service: 'ssm' })
+  await played.ok('uses teardown shop')
+  expect(secondsUntil('balancer')).toBeLessThan(60)
+})
+
 test('the post steps of a cancelled job share one deadline', async () => {
   const played = await setUp()
   const { end } = played.outage({ at: 5, failure: 'silence', seconds: DAY })

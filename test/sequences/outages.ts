@@ -76,8 +76,19 @@ export function injectOutage({ account, time }: Play, { at, seconds, service, fa
   const stalled = new Set<string>()
   /** The processes that have called AWS. */
   const steps = new Set<unknown>()
-  /** When AWS was first asked to delete each kind of resource that costs money. */
+  /** When AWS has first agreed to delete each kind of resource that costs money. */
   const deletedAt: { machines?: number; balancer?: number } = {}
+  for (const [kind, handlers, operation] of [
+    ['machines', account.handlers.ec2, 'TerminateInstances'],
+    ['balancer', account.handlers.elbv2, 'DeleteLoadBalancer'],
+  ] as const) {
+    const handle = handlers[operation]
+    handlers[operation] = async (input, call) => {
+      const answer = await handle(input, call)
+      deletedAt[kind] ??= time.now()
+      return answer
+    }
+  }
   let failures = 0
   const isHit = (request: Request) =>
     Boolean(serviceIn(request)) && (service ?? serviceIn(request)) === serviceIn(request)
@@ -97,8 +108,6 @@ export function injectOutage({ account, time }: Play, { at, seconds, service, fa
     let isLost = false
     const response = await serve(request, (call) => {
       onCall(call)
-      if (call === 'TerminateInstances') deletedAt.machines ??= time.now()
-      if (call === 'DeleteLoadBalancer') deletedAt.balancer ??= time.now()
       if (start !== undefined || call !== at) return
       start = time.now()
       isLost = isHit(request)

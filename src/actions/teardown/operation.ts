@@ -1,5 +1,6 @@
 import { assertOwner, ClusterOwnedError } from '../../context/assert-owner.ts'
 import type { Context } from '../../context/context.ts'
+import { needingOnlyEc2 } from '../../context/needing-only-ec2.ts'
 import { openAccount } from '../../context/open-context.ts'
 import type { Settings } from '../../decisions/settings/settings.ts'
 import { doubtMarkdown } from '../../decisions/state/doubt.ts'
@@ -42,7 +43,7 @@ export async function runTeardown(
   const spec = { clusterName: cluster, clusterOwner: options['cluster-owner'] }
   const owned = { ...context, spec, env: io.env }
   if (options['job-status'] === 'cancelled') startCancelDeadline(io, options['job-status'])
-  await assertOwner(owned)
+  await assertOwner({ ...owned, aws: needingOnlyEc2(context) })
   if (options['job-status'] !== 'cancelled')
     await awaitEarlierVerifications(cluster, { ...io, log }).catch((error: unknown) => {
       signal.throwIfAborted()
