@@ -1,6 +1,11 @@
 import { expect, test } from '@jest/globals'
-import { addVolume } from '../phases/attachments.ts'
-import { listInCluster } from '../phases/services.ts'
+import {
+  addClaim,
+  addClassicService,
+  addControllerService,
+  addNetworkService,
+  siteOfShop,
+} from '../phases/services.ts'
 import { countResources, injectOutage, type Outage } from '../sequences/outages.ts'
 import { start } from './running.ts'
 
@@ -55,14 +60,29 @@ test('down waits once for a service that stays down, and says what it could not 
   expect(secondsOf(result)).toBeLessThan(1500)
 })
 
-test('what a server has proven to be the cluster’s is deleted, although ELB is down', async () => {
+test.each([ELB, 'iam', 'ssm'] as const)(
+  'what Kubernetes has created is deleted, although %s is down until the machines are gone',
+  async (service) => {
+    const played = await setUp(UP)
+    const site = siteOfShop(played)
+    for (const add of [addClassicService, addNetworkService, addControllerService]) await add(played, site)
+    // Only a server knows whose volume this is.
+    if (service !== 'ssm') addClaim(played, site, 'vol-0aaaaaaaaaaaaaaaa')
+    const { secondsUntil } = played.outage({ service })
+    await played.ok('down shop')
+    expect(secondsUntil('machines')).toBeLessThan(60)
+    expect(countResources(played)).toEqual({})
+  },
+)
+
+test('a volume whose reclaim policy no server can tell stays, and is named', async () => {
   const played = await setUp(UP)
-  const id = 'vol-0aaaaaaaaaaaaaaaa'
-  addVolume(played.world, id, { 'kubernetes.io/cluster/shop': 'owned' }, undefined, played.time.now())
-  listInCluster(played, { instanceIds: played.machines().map(({ instanceId }) => instanceId) }, id)
-  played.outage({ service: ELB })
-  await played.ok('down shop')
-  expect(countResources(played)).toEqual({})
+  const site = siteOfShop(played)
+  const id = addClaim(played, site, 'vol-0aaaaaaaaaaaaaaaa', site.instanceIds[0])
+  played.outage({ service: 'ssm' })
+  const { outputs } = await played.ok('down shop --json')
+  expect([...played.world.volumes.keys()]).toEqual([id])
+  expect(JSON.parse(outputs['doubtful'])).toMatchObject([{ id, why: expect.stringMatching(/may be Retain/) }])
 })
 
 test('a protected cluster keeps its machines while Systems Manager is down', async () => {

@@ -24,7 +24,7 @@ export interface Claim {
   readonly until?: string | undefined
 }
 
-export const CLAIM_DAYS = 30
+const CLAIM_DAYS = 30
 
 const dayOf = (time: number) => new Date(time).toISOString().slice(0, 10)
 
