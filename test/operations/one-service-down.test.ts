@@ -161,14 +161,17 @@ test('a job deletes a load balancer that has outlived its machines while Systems
   expect(secondsUntil('balancer')).toBeLessThan(60)
 })
 
-test('the post steps of a cancelled job share one deadline', async () => {
-  const played = await setUp()
-  const { end } = played.outage({ at: 5, failure: 'silence', seconds: DAY })
-  const job = `uses chain shop --servers 1 --agents 1 --min-zones 1 --teardown always ${OPEN}`
-  const { endedAt, text } = await played.run(job, { signal: 'SIGINT', at: /SendCommand cilium-rollout/ })
-  expect(text).toContain('shop was not fully deleted')
-  expect((endedAt - end()) / 1000 + DAY).toBeLessThan(275)
-})
+test.each(['status', 'silence'] as const)(
+  'the post steps of a cancelled job share one deadline (%s)',
+  async (failure) => {
+    const played = await setUp()
+    const { end } = played.outage({ at: 5, failure, seconds: DAY })
+    const job = `uses chain shop --servers 1 --agents 1 --min-zones 1 --teardown always ${OPEN}`
+    const { endedAt, text } = await played.run(job, { signal: 'SIGINT', at: /SendCommand cilium-rollout/ })
+    expect(text).toContain('shop was not fully deleted')
+    expect((endedAt - end()) / 1000 + DAY).toBeLessThan(275)
+  },
+)
 
 test.each([
   ['list', 'iam', /could not list IAM roles/],
