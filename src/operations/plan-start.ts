@@ -12,6 +12,7 @@ import type { Copy } from '../context/copy.ts'
 import type { Requested } from '../context/read-spec.ts'
 import { assertLifetimeChosen } from '../context/resolve-lifetime.ts'
 import { settingsOfStep } from '../context/step-settings.ts'
+import { parseSettings } from '../decisions/settings/kept-settings.ts'
 import type { ClusterNodes } from '../decisions/state/nodes.ts'
 import { assertBucketExists } from '../features/backups/configure-backups.ts'
 import { inheritBackupKeep } from '../features/backups/inherit-keep.ts'
@@ -23,6 +24,7 @@ import { readSurvivingNodes } from '../phases/known-clusters.ts'
 import { lifecycleFor } from '../phases/machine-lifecycle.ts'
 import { assertGroupsDefined } from '../phases/nodes/start-joining.ts'
 import { currentCloud } from '../platform/aws/cloud.ts'
+import { skipOutages, warnIfSkipped } from '../platform/aws/skip-outages.ts'
 import type { Chain } from '../platform/github/job-files.ts'
 import type { Env } from '../platform/github/job-store.ts'
 import type { Given, Parsed } from '../runtime/inputs.ts'
@@ -56,7 +58,7 @@ export const previewPlanner: Planner<unknown, UpPlan> = {
     assertProtectable(spec)
     const isUnknownName = changes?.progress === 'new' && !changes.stored && !nodes.servers.length
     if (isUnknownName) await checkName(context, chosen)
-    if (spec.backupTo) await assertBucketExists(context)
+    if (spec.backupTo) await checkBucket(context)
     const wasRestored = !restore && 'restore-from' in chosen
     if (wasRestored) assertRestoreUnfinished(context)
     if (chosen['balancer-address']) await assertSameAddress(context)
@@ -75,6 +77,17 @@ export const upPlanner: Planner<unknown, UpPlan> = {
     if (conflict) throw conflict
     return previewPlanner.plan(context, options, requested)
   },
+}
+
+/** A running cluster that keeps its bucket can be repaired or changed while S3 is down. */
+async function checkBucket(context: Context): Promise<void> {
+  const { aws, changes, log } = context
+  const isKept =
+    changes?.progress === 'started' &&
+    parseSettings(changes.stored ?? '{}')['backup-to'] === context.spec.backupTo
+  await assertBucketExists({ ...context, aws: isKept ? skipOutages(aws, ['s3']) : aws }).catch(
+    warnIfSkipped(log, 'could not check whether the bucket of backup-to still exists'),
+  )
 }
 
 /** @throws UserError if the settings don't fit the machines that exist */
