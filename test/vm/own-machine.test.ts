@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect } from '@jest/globals'
 import { keepalivedConfig } from '../../src/features/own-machines/keepalived-config.ts'
-import { joinMesh, restoreMachine } from '../../src/features/own-machines/machine-scripts.ts'
+import { joinMesh, restoreMachine, routeMesh } from '../../src/features/own-machines/machine-scripts.ts'
 import { nginxConfig } from '../../src/features/own-machines/nginx-config.ts'
 import { configureBalancer, installBalancer } from '../../src/features/own-machines/pair-scripts.ts'
 import { PARAMETER_STORE } from '../../src/platform/nodes/lib/parameter-store.ts'
@@ -79,7 +79,8 @@ step('the units of the load balancer, the tailnet and backups start', async () =
     keepalived: 'inactive 0',
   })
   await send(configure(['10.1.0.11']))
-  await send(joinMesh({ clusterCidr: '10.42.0.0/16', keyParameter: '', server: '' }))
+  await send(joinMesh({ keyParameter: '', server: '' }))
+  await send(routeMesh('10.42.0.0/16', [IN_TAILNET]))
   await send(scheduleBackups(ID))
   await guest.run('root', 'systemctl -q enable --now rke2-server')
   expect(await statesOf(guest, ...UNITS)).toEqual(allRunning(...UNITS))

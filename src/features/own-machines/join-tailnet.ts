@@ -22,7 +22,6 @@ export async function joinTailnet(
   const script = joinMesh({
     keyParameter: spec.tailscaleKey ?? '',
     server: spec.tailscaleServer ?? '',
-    clusterCidr: spec.clusterCidr,
   })
   log.info(`${nodes.map(({ name }) => name).join(', ')} join the tailnet`)
   const members = answersOf(await runner.run(script, nodes))

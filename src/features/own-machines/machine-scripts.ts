@@ -12,8 +12,9 @@ import checkMachineBody from './scripts/check-machine.sh'
 import findRke2Body from './scripts/find-rke2.sh'
 import joinMachineBody from './scripts/join-machine.sh'
 import joinMeshBody from './scripts/join-mesh.sh'
+import meshLoginProgram from './scripts/mesh-login.py'
+import meshLogin from './scripts/mesh-login.sh'
 import meshRules from './scripts/mesh-rules.sh'
-import meshStateProgram from './scripts/mesh-state.py'
 import meshUnit from './scripts/mesh-unit.sh'
 import removeCilium from './scripts/remove-cilium.sh'
 import restoreMachineBody from './scripts/restore-machine.sh'
@@ -65,6 +66,8 @@ export const findRke2 = () =>
     answer: z.object({ rke2: z.enum(['ours', 'other', 'none']) }),
   })
 
+const withLogin = (body: string) => `${pythonFunction('describe_login', meshLoginProgram)}${body}`
+
 const restored = z.object({
   /** What the cluster left on the machine; empty if it is clean. */
   left: z.array(z.string()),
@@ -77,10 +80,11 @@ export type Restored = z.output<typeof restored>
 export const restoreMachine = () =>
   defineScript({
     name: 'restore-machine',
-    body: restoreMachineBody,
+    body: withLogin(restoreMachineBody),
     // They delete data, so they stay out of the library, where any script could name them.
     siblings: {
       'agent-keys': agentKeys,
+      'mesh-login': meshLogin,
       'mesh-rules': meshRules,
       'remove-cilium': removeCilium,
       'uninstall-rke2': uninstallRke2,
@@ -122,30 +126,24 @@ const meshMember = z.object({
   tagged: z.boolean(),
 })
 
-const MESH_UNIT = { 'mesh-rules': meshRules, 'mesh-unit': meshUnit }
-
 /** Installs Tailscale and logs in. `keyParameter` is the name of the parameter with the auth key, or empty. */
-export const joinMesh = (options: { keyParameter: string; server: string; clusterCidr: string }) =>
+export const joinMesh = (options: { keyParameter: string; server: string }) =>
   defineScript({
     name: 'join-mesh',
-    body: `${pythonFunction('mesh_state', meshStateProgram)}${joinMeshBody}`,
-    settings: {
-      KEY_PARAMETER: options.keyParameter,
-      LOGIN_SERVER: options.server,
-      CLUSTER_CIDR: options.clusterCidr,
-    },
-    siblings: MESH_UNIT,
+    body: withLogin(joinMeshBody),
+    settings: { KEY_PARAMETER: options.keyParameter, LOGIN_SERVER: options.server },
+    siblings: { 'mesh-login': meshLogin },
     answer: meshMember,
     timeoutSeconds: 900,
   })
 
-/** Gives a node the routes that `joinMesh` would give it. */
-export const routeMesh = (clusterCidr: string) =>
+/** Gives a node in the tailnet its routes and rules, now and at each boot. @param addresses those of all nodes */
+export const routeMesh = (clusterCidr: string, addresses: readonly string[]) =>
   defineScript({
     name: 'route-mesh',
-    body: routeMeshBody,
-    settings: { CLUSTER_CIDR: clusterCidr },
-    siblings: MESH_UNIT,
+    body: withLogin(routeMeshBody),
+    settings: { CLUSTER_CIDR: clusterCidr, NODE_ADDRESSES: addresses.join(' ') },
+    siblings: { 'mesh-login': meshLogin, 'mesh-rules': meshRules, 'mesh-unit': meshUnit },
     answer: z.object({}),
     timeoutSeconds: 150,
   })

@@ -28,6 +28,7 @@ import { joinTailnet } from './join-tailnet.ts'
 import type { CheckedMachine, Site } from './machine-facts.ts'
 import { machineFaults, machineWarnings } from './machine-faults.ts'
 import { checkMachine } from './machine-scripts.ts'
+import { routeTailnet } from './mesh-routes.ts'
 import { neededPorts } from './needed-ports.ts'
 import { keepNodeIdentity } from './node-checks.ts'
 import { chooseRouterId } from './pair-checks.ts'
@@ -120,6 +121,7 @@ async function provision(context: Context): Promise<void> {
       [tagKeys.agents]: String(spec.agents),
     })
   }
+  await routeTailnet(context)
   await preparePair(context, site)
   const nodes = allNodes(await context.nodes())
   await setUpNodes(context, nodes)

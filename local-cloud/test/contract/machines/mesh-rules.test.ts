@@ -18,6 +18,9 @@ rule add pref 5250 fwmark 0x80000/0xff0000 unreachable
 rule add pref 5270 lookup 52
 END`
 
+// Tailscale has no route to the last one.
+const NODES = ['100.64.0.1', '100.64.0.2', '100.64.0.3']
+
 let site: TestHypervisor
 beforeAll(async () => {
   site = await startTestHypervisor()
@@ -29,6 +32,10 @@ const output = async (script) => (await site.run('site-1', script)).stdout
 
 async function expectRoutes() {
   const routes = {
+    '100.64.0.2': 'tailscale0',
+    '100.64.0.3': undefined,
+    // A provider's DNS server.
+    '100.100.2.136': 'eth0',
     // Identities that end in 8, through the tunnel, straight to a node, and from the proxy.
     '100.64.0.2 mark 0x12080400': 'tailscale0',
     '100.64.0.2 mark 0x12080f00': 'tailscale0',
@@ -48,7 +55,9 @@ test('the rules are added once, come back after a reboot, and go at the teardown
     mkdir -p /etc/rancher/rke2 /var/lib/rke2-action/mesh
     echo node-ip: 100.64.0.1 >/etc/rancher/rke2/config.yaml`)
   const before = await output('ip rule; ip route')
-  for (const _ of [1, 2]) await runOnSite(site, 'site-1', routeMesh('10.42.0.0/16'))
+  // As earlier releases have left it.
+  await output('ip route add unreachable 100.64.0.0/10 metric 4278198272')
+  for (const _ of [1, 2]) await runOnSite(site, 'site-1', routeMesh('10.42.0.0/16', NODES))
   expect(await output('ip rule | grep -c ^519')).toBe('3\n')
   await expectRoutes()
 

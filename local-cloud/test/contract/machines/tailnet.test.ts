@@ -49,7 +49,7 @@ const testBuilt = isBuilt ? test : test.skip
 testBuilt(`machines join a tailnet, reach one another, and leave nothing${why}`, async () => {
   expect(server).toBe('http://192.168.10.13:8080')
   const own = key
-  const join = joinMesh({ keyParameter: '/edge/key', server, clusterCidr })
+  const join = joinMesh({ keyParameter: '/edge/key', server })
   key = 'hskey-auth-unknown'
   await expect(run(NODES[0], join)).rejects.toThrow('cannot log in')
   key = own
@@ -110,13 +110,13 @@ testBuilt.each([
       { code: 0 },
       { code: 0 },
     ])
-    const join = joinMesh({ keyParameter: '/edge/key', server, clusterCidr })
+    const join = joinMesh({ keyParameter: '/edge/key', server })
     const addresses = await Promise.all(machines.map(async (machine) => (await run(machine, join)).address))
     const [, peer] = addresses
     const asIdentity = async () => (await site.run(one.instanceId, connect(peer, 0x12080400))).stdout
 
-    await onBoth((at) => `systemctl stop rke2-action-mesh; ${podNetwork(at, addresses[1 - at])}`)
-    expect(await asIdentity()).toBe('EHOSTUNREACH')
+    await onBoth((at) => podNetwork(at, addresses[1 - at]))
+    expect(await asIdentity()).not.toBe('ECONNREFUSED')
     // The loop wins over a relay or a public address. The routers' addresses are private here, so a direct path stays.
     if (kind === 'relayed')
       await site.until(
@@ -127,7 +127,7 @@ testBuilt.each([
     await onBoth(
       (at) => `mkdir -p /etc/rancher/rke2; echo node-ip: ${addresses[at]} >/etc/rancher/rke2/config.yaml`,
     )
-    await Promise.all(machines.map((machine) => run(machine, routeMesh(clusterCidr))))
+    await Promise.all(machines.map((machine) => run(machine, routeMesh(clusterCidr, addresses))))
     await onBoth(() => 'systemctl restart tailscaled')
     await site.until(one.instanceId, `${connect('10.42.1.1', 0)} | grep ECONNREFUSED`)
     expect(await asIdentity()).toBe('ECONNREFUSED')
@@ -137,4 +137,86 @@ testBuilt.each([
     })
   },
   180_000,
+)
+
+const onControl = async (command) => (await site.run(CONTROL.instanceId, command)).stdout.trim()
+
+/** A new machine, with commands for it. */
+async function startMachine(number) {
+  const machine = siteMachine(number)
+  await site.call('create', machine)
+  const shell = async (command) => (await site.run(machine.instanceId, command)).stdout.trim()
+  const prefs = async () => JSON.parse(await shell('tailscale debug prefs'))
+  return {
+    shell,
+    prefs,
+    join: () => run(machine, joinMesh({ keyParameter: '/edge/key', server })),
+    restore: () => run(machine, restoreMachine()),
+    expire: async () => {
+      await onControl(`headscale nodes expire --identifier ${(await prefs()).Config.NodeID}`)
+      await site.until(machine.instanceId, 'tailscale status --json | grep NeedsLogin')
+    },
+  }
+}
+
+const CUT_OFF = `nft 'table inet cut { chain out { type filter hook output priority 0; ip daddr ${CONTROL.privateIp} reject; }; }'`
+
+testBuilt(
+  `the owner’s login stays as it is, in each state${why}`,
+  async () => {
+    const { shell, prefs, join, restore, expire } = await startMachine(8)
+    const ownersKey = await onControl('headscale preauthkeys create --user 1 --reusable')
+    const up = `tailscale up --login-server=${server} --accept-dns=false --advertise-routes=192.168.77.0/24 --timeout=30s`
+    await shell(`systemctl enable --now tailscaled; ${up} --auth-key=${ownersKey}`)
+    const before = await prefs()
+    expect(await join()).toMatchObject({ kept: true, tagged: false })
+
+    await shell('tailscale set --shields-up')
+    await expect(join()).rejects.toThrow('--shields-up=false')
+    await shell('tailscale set --shields-up=false; tailscale down')
+    await expect(join()).rejects.toThrow('is stopped')
+    await shell('tailscale up')
+    await expire()
+    await expect(join()).rejects.toThrow('has expired')
+    await shell(`${up} --force-reauth --auth-key=${ownersKey}`)
+    expect(await join()).toMatchObject({ kept: true })
+
+    await shell(`${CUT_OFF}; systemctl restart tailscaled`)
+    await expect(join()).rejects.toThrow('no answer from its control server')
+    expect(await restore()).toEqual({ left: [], notes: [] })
+    await shell('nft delete table inet cut; systemctl restart tailscaled')
+    expect(await join()).toMatchObject({ kept: true })
+    expect(await prefs()).toMatchObject({
+      AdvertiseRoutes: before.AdvertiseRoutes,
+      Config: { NodeID: before.Config.NodeID },
+    })
+
+    await shell(`${CUT_OFF}; systemctl restart tailscaled; timeout 10 tailscale logout`)
+    await expect(join()).rejects.toThrow('has not confirmed it')
+    await shell('nft delete table inet cut; tailscale logout')
+    expect(await join()).toMatchObject({ kept: false, tagged: true })
+  },
+  400_000,
+)
+
+testBuilt(
+  `our own login is renewed, unless that would drop the owner’s settings${why}`,
+  async () => {
+    const { shell, prefs, join, restore, expire } = await startMachine(9)
+    await shell(CUT_OFF)
+    await expect(join()).rejects.toThrow(`control server ${server} does not answer`)
+    await shell('nft delete table inet cut')
+    const { address } = await join()
+    await expire()
+    expect(await join()).toMatchObject({ address, kept: false })
+
+    await shell('tailscale set --advertise-routes=192.168.77.0/24')
+    await expire()
+    await expect(join()).rejects.toThrow('would drop settings')
+    expect(await prefs()).toMatchObject({ AdvertiseRoutes: ['192.168.77.0/24'] })
+    expect(await restore()).toMatchObject({ left: [] })
+    await shell('systemctl start tailscaled')
+    expect((await prefs()).Config?.NodeID).toBeFalsy()
+  },
+  400_000,
 )

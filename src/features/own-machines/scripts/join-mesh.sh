@@ -1,11 +1,10 @@
-# Joins this machine to the user's tailnet. If it is in one already, that stays as it is. The auth key goes from Parameter Store to Tailscale
-# through a pipe: never onto a command line or a disk.
-# Needs mesh-state.py as `mesh_state`.
+# Joins this machine to the user's tailnet. A login that isn't ours stays as it is, in every state. The auth key goes from Parameter Store to
+# Tailscale through a pipe: never onto a command line or a disk.
 source lib/json.sh
 source lib/own-packages.sh
 source lib/parameter-store.sh
 source lib/retry.sh
-source ./mesh-unit.sh
+source ./mesh-login.sh
 : "${KEY_PARAMETER?}" "${LOGIN_SERVER?}" "${AWS_SSM_INSTANCE_ID:?}"
 dir=$OWN_DATA/mesh
 mkdir -p "$dir"
@@ -59,58 +58,59 @@ if ! has_tailscale; then
     fail "cannot install Tailscale. Install it with your package manager, then try again."
 fi
 if [ "$(systemctl is-active tailscaled || true)" != active ]; then
-  if [ ! -e "$dir/packages" ]; then touch "$dir/was-stopped"; fi
+  # A teardown turns it off again, unless the owner has it start at each boot.
+  if [ ! -e "$dir/packages" ] && [ "$(systemctl is-enabled tailscaled || true)" != enabled ]; then touch "$dir/was-stopped"; fi
   systemctl enable tailscaled
   systemctl start tailscaled
 fi
 
-read_state() { read -r state address name tagged server < <(mesh_state); }
-for _ in {1..75}; do
-  read_state
-  case "$state" in - | NoState | Starting) sleep 0.2 ;; *) break ;; esac
-done
-
+# log_in [FLAG]: without --reset, so that Tailscale refuses to drop settings that the owner has made.
 log_in() {
-  local key control=${LOGIN_SERVER:-https://controlplane.tailscale.com}
-  [ "$KEY_PARAMETER" ] || fail "this machine is in no tailnet yet, and there is no tailscale-key"
+  local key said has_failed=false control=${LOGIN_SERVER:-https://controlplane.tailscale.com}
   key=$(parameter_store get "$KEY_PARAMETER") || fail "cannot read the Tailscale key in the parameter $KEY_PARAMETER"
-  # Mark first, so that a teardown logs out whatever happens next.
-  : >"$dir/joined"
   # Without a timeout, `tailscale up` waits forever. The machine keeps its own DNS.
-  if ! tailscale up --reset --auth-key=file:/dev/fd/5 --login-server="$control" --accept-dns=false --timeout=60s 5< <(printf %s "$key"); then
+  said=$(tailscale up "$@" --auth-key=file:/dev/fd/5 --login-server="$control" --accept-dns=false --timeout=60s 2>&1 5< <(printf %s "$key")) ||
+    has_failed=true
+  echo "$said"
+  read_login
+  if [ "$identity" = - ] && [[ $said = *'timeout waiting'* ]]; then
+    # tailscaled would go on trying, and nothing would show that a later login is ours.
+    systemctl restart tailscaled
+    await_login
+  fi
+  if [ "$identity" != - ]; then echo "$identity" >"$LOGIN_MARK"; fi
+  if "$has_failed" && [[ $condition = @(no-login|expired|loading) ]]; then
+    if [[ $said = *'requires mentioning all'* ]]; then
+      fail "a login with the key would drop settings that were made in Tailscale on this machine. Log it in yourself, with the flags above"
+    fi
     curl -sS -m 10 -o /dev/null "$control" || fail "the Tailscale control server $control does not answer"
     fail "cannot log in to Tailscale at $control"
   fi
-  read_state
-  if [ "$tagged" != tagged ]; then
-    tailscale logout || true
+  if [ "$condition" = connected ] && [ "$tagged" != tagged ]; then
+    tailscale logout && rm "$LOGIN_MARK"
     fail "the Tailscale key in the parameter $KEY_PARAMETER has no tag"
   fi
 }
 
-kept=false
-case "$state" in
-  Running) if [ ! -e "$dir/joined" ]; then kept=true; fi ;;
-  Stopped) fail "Tailscale is stopped on this machine. Start it with: tailscale up. Or log out, so that rke2-action can log in: tailscale logout" ;;
-  *) log_in ;;
-esac
-if [ "$kept" = true ] && [ "$LOGIN_SERVER" ] && [ "$server" != "$LOGIN_SERVER" ]; then
-  fail "this machine is logged in to Tailscale at $server, and tailscale-server is $LOGIN_SERVER. Log out first: tailscale logout"
+await_login
+if [ "$condition" = no-login ]; then
+  [ "$KEY_PARAMETER" ] || fail "this machine is in no tailnet yet, and there is no tailscale-key"
+  rm -f "$LOGIN_MARK"
+  log_in
+elif [ "$condition" = expired ] && [ "$KEY_PARAMETER" ] && is_our_login; then
+  log_in --force-reauth
 fi
-if [ "$state" != Running ] || [ "$address" = - ]; then
-  fail "Tailscale is not connected: $state. If the machine is waiting for approval, approve it in the admin console, or use a pre-approved key"
+assert_connected
+
+kept=true
+if is_our_login; then
+  kept=false
+  echo "$identity" >"$LOGIN_MARK"
+elif [ "$LOGIN_SERVER" ] && [ "$server" != "$LOGIN_SERVER" ]; then
+  fail "this machine is logged in to Tailscale at $server, and tailscale-server is $LOGIN_SERVER. Correct tailscale-server, or move the machine to that tailnet: tailscale login --login-server=$LOGIN_SERVER"
 fi
+assert_same_address
 
-# The address lets a teardown tell our login from a later one by the owner.
-if [ -e "$dir/joined" ] && [ ! -s "$dir/joined" ]; then echo "$address" >"$dir/joined"; fi
-
-# A machine that was removed from the tailnet gets another address when it comes back.
-before=$(sed -n 's/^node-ip: //p' "$CONFIG_FILE" 2>/dev/null || true)
-if [ "$before" ] && [ "$before" != "$address" ]; then
-  fail "the tailnet changed the address of this machine to $address, but the cluster knows it as $before"
-fi
-
-start_mesh_unit "$address"
 if [ "$name" = - ]; then name=; fi
 is_tagged=false
 if [ "$tagged" = tagged ]; then is_tagged=true; fi

@@ -9,5 +9,10 @@ IDENTITY_RULES=('pref 5190 fwmark 0x80400/0xff0400 lookup 52' 'pref 5191 fwmark 
 # This rule also needs `to` with the pods' range.
 LOOP_RULE='pref 5192 fwmark 0x80000 unreachable'
 
-# Prints a command that deletes them.
+# While Tailscale has no route to a node, packets for it would go to the internet, and traffic of pods is not encrypted there. So each node's
+# address has an unreachable route with this metric. Providers use the rest of 100.64.0.0/10 for their DNS servers, mirrors and metadata.
+GUARD_METRIC=4278198272
+DELETE_GUARDS="ip -4 route flush type unreachable metric $GUARD_METRIC"
+
+# Prints a command that deletes the rules.
 delete_rules_command() { printf 'ip rule del %s 2>/dev/null; ' "${IDENTITY_RULES[@]}" "$LOOP_RULE" && echo true; }

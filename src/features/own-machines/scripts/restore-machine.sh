@@ -1,6 +1,7 @@
 # Cleans one of the user's own machines: removes what our marks show that our scripts have put there, and nothing else.
 # Answers with what is left of that. The registration with Systems Manager ends last, as this answer needs it.
 source ./agent-keys.sh
+source ./mesh-login.sh
 source ./mesh-rules.sh
 source ./uninstall-rke2.sh
 source lib/json.sh
@@ -51,27 +52,31 @@ remove_rpms() {
 
 # Removes the Tailscale login if it is ours, and Tailscale if we installed it.
 mesh=$OWN_DATA/mesh
-# The mark has the address of our login, or is empty.
-has_other_login() {
-  local address
-  address=$(timeout 20 tailscale ip -4 2>/dev/null) && [ "$address" ] || return 1
-  [ ! -e "$mesh/joined" ] || { [ -s "$mesh/joined" ] && [ "$(<"$mesh/joined")" != "$address" ]; }
+leave_tailnet() {
+  local reason
+  read_login
+  if is_our_login; then
+    timeout 60 tailscale logout || notes+=("its Tailscale control server did not answer, and may list it until its key expires")
+    rm "$LOGIN_MARK"
+    return
+  fi
+  if [ "$condition" = no-login ]; then return; fi
+  # Without its state, as after an earlier teardown, Tailscale has no login.
+  if [ "$condition" = silent ] && [ ! -d /var/lib/tailscale ]; then return; fi
+  reason="its login is not the cluster's"
+  if [ "$identity" = - ]; then reason="it does not tell whose its login is"; fi
+  if [ -e "$mesh/packages" ] || [ -e "$LOGIN_MARK" ]; then notes+=("Tailscale stays, because $reason"); fi
+  if [ -e "$LOGIN_MARK" ]; then rm -f "$mesh/was-stopped"; fi
+  rm -f "$mesh/packages" "$LOGIN_MARK"
 }
 if [ -d "$mesh" ]; then
   # An earlier teardown may have deleted the unit's file, and `disable --now` stops no unit without one.
   systemctl stop rke2-action-mesh || true
   systemctl disable rke2-action-mesh || true
   rm -f /etc/systemd/system/rke2-action-mesh.service
-  ip route del unreachable 100.64.0.0/10 metric 4278198272 2>/dev/null || true
   # A unit that has failed doesn't run its ExecStop.
-  sh -c "$(delete_rules_command)"
-  if has_other_login; then
-    if [ -e "$mesh/packages" ] || [ -e "$mesh/joined" ]; then notes+=("Tailscale stays, because its login is not the cluster's"); fi
-    if [ -e "$mesh/joined" ]; then rm -f "$mesh/was-stopped"; fi
-    rm -f "$mesh"/{packages,joined}
-  elif [ -e "$mesh/joined" ] && ! timeout 60 tailscale logout; then
-    notes+=("its Tailscale control server did not answer, and may list it until its key expires")
-  fi
+  sh -c "$(delete_rules_command); $DELETE_GUARDS; true"
+  leave_tailnet
   if [ -e "$mesh/was-stopped" ]; then systemctl disable --now tailscaled || true; fi
   if [ -e "$mesh/packages" ]; then
     systemctl disable --now tailscaled || true

@@ -1,19 +1,28 @@
 import { expect, test } from '@jest/globals'
 import { findCause } from '../../../../src/decisions/failures/causes.ts'
-import { joinMesh, restoreMachine } from '../../../../src/features/own-machines/machine-scripts.ts'
+import { joinMesh, restoreMachine, routeMesh } from '../../../../src/features/own-machines/machine-scripts.ts'
 import { createMachine, FAKE_SYSTEMCTL } from '../../../platform/nodes/scripts/machine.ts'
+import { inVirtualTime } from '../../../platform/nodes/scripts/virtual-clock.ts'
 
 const KEY = 'tskey-auth-5ecre7'
 
-/** A fake tailscale with the output of the real one. `refusal` is the error of `up`, `tags` are those of the key. */
+/**
+ * A fake tailscale with the output of the real one. `login` is its state, `refusal` the error of `up`, and `tags` are those of the key.
+ * `status` and `prefs` are further fields.
+ */
 const TAILSCALE = `
 echo "tailscale $*" >>"$FAKE/calls"
+given() { cat "$FAKE/$1" 2>/dev/null || echo "$2"; }
+state=$(given login '')
+if [ "$state" = silent ]; then exit 1; fi
 case "$1" in
-  status) state=$(cat "$FAKE/login" 2>/dev/null || echo NeedsLogin)
-    printf '{"BackendState":"%s","TailscaleIPs":["100.64.0.7","fd7a::7"],"Self":{"DNSName":"hv-1.example.ts.net.","Tags":%s}}' "$state" "$(cat "$FAKE/tags" 2>/dev/null || echo null)" ;;
-  ip) [ -e "$FAKE/login" ] && { cat "$FAKE/address" 2>/dev/null || echo 100.64.0.7; } ;;
-  debug) echo '{"ControlURL":"https://controlplane.tailscale.com"}' ;;
-  up) if [ -e "$FAKE/refusal" ]; then cat "$FAKE/refusal" >&2; exit 1; fi
+  status) addresses=null
+    case "$state" in '' | NoState) ;; *) addresses='["100.64.0.7","fd7a::7"]' ;; esac
+    printf '{"BackendState":"%s","TailscaleIPs":%s,"Self":{"DNSName":"hv-1.example.ts.net.","Tags":%s}%s}' \\
+      "\${state:-NeedsLogin}" "$addresses" "$(given tags null)" "$(given status '')" ;;
+  debug) printf '{"ControlURL":"https://controlplane.tailscale.com","Config":{"NodeID":"%s"}%s}' "\${state:+$(given id n1)}" "$(given prefs '')" ;;
+  up) if [ -e "$FAKE/outcome" ]; then mv "$FAKE/outcome" "$FAKE/login"; fi
+    if [ -e "$FAKE/refusal" ]; then cat "$FAKE/refusal" >&2; exit 1; fi
     cat /dev/fd/5 >"$FAKE/key"
     echo Running >"$FAKE/login" ;;
   logout) rm -f "$FAKE/login" ;;
@@ -36,7 +45,7 @@ const machine = () =>
     ip: 'true',
   })
 
-const script = joinMesh({ clusterCidr: '10.42.0.0/16', keyParameter: '/edge/key', server: '' })
+const script = joinMesh({ keyParameter: '/edge/key', server: '' })
 
 test('a machine logs in with the key, which appears nowhere else, and a teardown logs it out', () => {
   const { run, writeState, read, home, enter, calls, has } = machine()
@@ -67,13 +76,14 @@ test('an existing login is kept, also after the teardown', () => {
 })
 
 test.each([
-  ['has logged in to another tailnet since', 'address', '100.64.9.9'],
+  ['has logged in to another tailnet since', 'id', 'n2'],
   ['had a login that our package brought back', 'login', 'Running'],
 ])('Tailscale stays if the owner %s', (_, state, value) => {
   const { run, writeState, calls, enter, has } = machine()
   writeState('tags', '["tag:rke2"]')
-  writeState(state, value)
+  if (state === 'login') writeState(state, value)
   run(script)
+  writeState(state, value)
   enter(['sh', '-c', 'mkdir /var/lib/tailscale; echo tailscale >/var/lib/rke2-action/mesh/packages'])
   if (state === 'login') enter(['rm', '/var/lib/rke2-action/mesh/was-stopped'])
   expect(run(restoreMachine()).answer).toEqual({
@@ -87,10 +97,8 @@ test.each([
 test('a login at another control server is an error', () => {
   const { run, writeState } = machine()
   writeState('login', 'Running')
-  const ran = run(
-    joinMesh({ clusterCidr: '10.42.0.0/16', keyParameter: '', server: 'https://headscale.example' }),
-  )
-  expect(ran.stdout).toMatch(/logged in to Tailscale at https:\/\/controlplane.*tailscale logout/)
+  const ran = run(joinMesh({ keyParameter: '', server: 'https://headscale.example' }))
+  expect(ran.stdout).toMatch(/logged in to Tailscale at https:\/\/controlplane.*tailscale login/)
 })
 
 test.each([
@@ -103,9 +111,11 @@ test.each([
   writeState('refusal', `${refusal}\n`)
   const ran = run(script)
   expect([ran.code, findCause(ran.stdout)?.cause]).toEqual([1, expect.stringMatching(cause)])
-  // The login may have succeeded.
+  // The owner gives up on the key, and logs in.
+  writeState('login', 'Running')
+  expect(run(script).answer).toMatchObject({ kept: true })
   run(restoreMachine())
-  expect(calls()).toContain('tailscale logout')
+  expect(calls()).not.toContain('tailscale logout')
 })
 
 test('a key without a tag is an error, and the machine logs out', () => {
@@ -115,21 +125,86 @@ test('a key without a tag is an error, and the machine logs out', () => {
 })
 
 test('a control server that does not answer is reported', () => {
-  const { run, writeState } = machine()
+  const { run, writeState, calls } = machine()
   writeState('refusal', 'timeout waiting for Tailscale service to enter a Running state\n')
   writeState('curl', '7')
   expect(findCause(run(script).stdout)?.cause).toMatch(/can’t reach the Tailscale control server/)
+  expect(calls()).toContain('systemctl restart tailscaled')
 })
 
 test('without a key, a machine outside the tailnet is an error', () => {
-  expect(
-    machine().run(joinMesh({ clusterCidr: '10.42.0.0/16', keyParameter: '', server: '' })).stdout,
-  ).toContain('there is no tailscale-key')
+  expect(machine().run(joinMesh({ keyParameter: '', server: '' })).stdout).toContain(
+    'there is no tailscale-key',
+  )
 })
 
 test('a node whose tailnet address has changed is reported', () => {
   const { run, writeState, enter } = machine()
   writeState('login', 'Running')
   enter(['sh', '-c', 'mkdir -p /etc/rancher/rke2; echo "node-ip: 100.64.0.3" >/etc/rancher/rke2/config.yaml'])
-  expect(run(script).stdout).toMatch(/machine to 100\.64\.0\.7, but the cluster knows it as 100\.64\.0\.3/)
+  expect(run(script).stdout).toMatch(/to 100\.64\.0\.7, but the cluster knows it as 100\.64\.0\.3\. Give it/)
+})
+
+const MARK = '/var/lib/rke2-action/mesh/joined'
+
+test.each([
+  ['silent', {}, /tailscaled does not answer/],
+  ['NoState', { status: ',"Health":["Tailscale is starting."]' }, /no answer from its control.*is starting/],
+  ['Starting', {}, /neither a relay nor another machine/],
+  ['NeedsLogin', {}, /has expired.*--force-reauth/],
+  ['NeedsLogin', { prefs: ',"LoggedOut":true' }, /has not confirmed it/],
+  ['NeedsMachineAuth', {}, /waiting for approval/],
+  ['Stopped', {}, /is stopped/],
+  ['InUseOtherUser', {}, /the state InUseOtherUser/],
+  ['Running', { status: ',"TUN":false' }, /userspace-networking/],
+  ['Running', { status: ',"Health":["this node is locked out; it will not"]' }, /Tailnet Lock/],
+  ['Running', { status: ',"TailscaleIPs":["fd7a::7"]' }, /no IPv4 address/],
+  ['Running', { prefs: ',"ShieldsUp":true' }, /--shields-up=false/],
+])('the owner’s login in the state %s %j is explained, and stays as it is', (login, more, meaning) => {
+  const { run, writeState, calls, enter, has } = machine()
+  for (const [name, text] of Object.entries({ login, ...more })) writeState(name, text)
+  expect(run(inVirtualTime(script)).stdout).toMatch(meaning)
+  enter(['sh', '-c', 'mkdir /var/lib/tailscale; echo tailscale >/var/lib/rke2-action/mesh/packages'])
+  expect(run(restoreMachine()).answer.notes).toEqual([expect.stringMatching(/^Tailscale stays/)])
+  expect(calls()).not.toMatch(/tailscale (up|logout)/)
+  expect(has('/var/lib/tailscale')).toBe(true)
+})
+
+test('our own login is renewed, and is ours while the control server is away', () => {
+  const { run, writeState, calls } = machine()
+  writeState('tags', '["tag:rke2"]')
+  run(script)
+  writeState('login', 'NeedsLogin')
+  expect(run(script).answer).toMatchObject({ kept: false })
+  expect(calls()).toContain('tailscale up --force-reauth')
+  writeState('login', 'NoState')
+  run(restoreMachine())
+  expect(calls()).toContain('tailscale logout')
+})
+
+test('a login of ours that waited for approval is ours afterwards', () => {
+  const { run, writeState } = machine()
+  writeState('outcome', 'NeedsMachineAuth')
+  writeState('refusal', 'timeout waiting for Tailscale service to enter a Running state\n')
+  expect(run(script).stdout).toContain('waiting for approval')
+  writeState('login', 'Running')
+  expect(run(script).answer).toMatchObject({ kept: false })
+})
+
+test.each([
+  ['its address', '100.64.0.7', false],
+  ['another address', '100.64.0.8', true],
+  ['nothing', '', true],
+])('the mark of an earlier release has %s', (_, mark, kept) => {
+  const { run, writeState, enter } = machine()
+  writeState('login', 'Running')
+  enter(['sh', '-c', `mkdir -p /var/lib/rke2-action/mesh; printf '${mark && `${mark}\\n`}' >${MARK}`])
+  expect(run(script).answer).toMatchObject({ kept })
+})
+
+test('an upgrade says why a node has lost its address', () => {
+  const { run, writeState, enter } = machine()
+  writeState('login', 'NeedsLogin')
+  enter(['sh', '-c', 'mkdir -p /etc/rancher/rke2; echo "node-ip: 100.64.0.7" >/etc/rancher/rke2/config.yaml'])
+  expect(run(routeMesh('10.42.0.0/16', ['100.64.0.7'])).stdout).toContain('has expired')
 })

@@ -8,6 +8,9 @@ case "${1:-}" in
     touch "$login"
     ip address replace "$own/10" dev tailscale0
     ip link set tailscale0 up
+    # As with Tailscale, these routes come before those of the table main.
+    ip route replace 100.64.0.0/10 dev tailscale0 table 52
+    ip rule add pref 5270 lookup 52 2>/dev/null || true
     ;;
   logout)
     rm -f "$login"
