@@ -4,6 +4,7 @@ import type { Permit } from '../context/destroy.ts'
 import type { Permitted, TeardownContext } from '../context/teardown-context.ts'
 import { type ClusterNode, isOwnMachine } from '../decisions/state/nodes.ts'
 import { ownLifecycle } from '../features/own-machines/provision-own.ts'
+import type { UserError } from '../runtime/errors.ts'
 
 /** How machines enter and leave a cluster: the part of a `MachineSource` that needs phases. A check is missing if it would always pass. */
 export interface MachineLifecycle {
@@ -14,6 +15,8 @@ export interface MachineLifecycle {
   removalObstacles?(context: Context, nodes: readonly ClusterNode[]): Promise<string[]>
   /** Why a machine can't be removed in its present state. */
   removalFault?(node: ClusterNode): string | undefined
+  /** What `provision` would refuse the machines for, so that a plan can. @param rke2Version by default the cluster's */
+  findUnsuitable?(context: Context, rke2Version?: string): Promise<UserError[]>
   /** The machines that the user still has to add, such as `2 agents`. @throws UserError if they could not join */
   awaitedMachines?(context: Context): Promise<string[]>
   /** @throws UserError if the requested size counts on a machine that is leaving */

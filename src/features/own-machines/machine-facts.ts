@@ -3,20 +3,27 @@ import type { ClusterSpec } from '../../decisions/settings/spec.ts'
 import type { MachineRole } from '../../decisions/state/nodes.ts'
 import { reportedVersion } from '../../decisions/values/version.ts'
 import { compact } from '../../runtime/compact.ts'
+import { withoutControlCharacters } from '../../runtime/printable-text.ts'
 import { networkFacts } from './network-facts.ts'
 import { pathFacts } from './path-facts.ts'
 
 /** Without a domain, in lower case, as RKE2 names nodes. */
 const hostname = z.string().regex(/^[^./]{0,64}$/)
 
+/** What machine_system.py reports. */
+export const systemFacts = z.object({
+  /** As `uname -r` prints it. */
+  kernel: z.string().max(64).transform(withoutControlCharacters),
+  /** Whether the kubelet of Kubernetes 1.35 and newer refuses the control groups of this machine. */
+  cgroupV1: z.boolean(),
+})
+export type SystemFacts = z.output<typeof systemFacts>
+
 /** What check-machine.py reports. */
 export const machineFacts = z.object({
   hostname,
   arch: z.string(),
-  /** As `uname -r` prints it; empty on a machine that is already in the cluster, whose kernel is known to work. */
-  kernel: z.string(),
-  /** Whether the kubelet of Kubernetes 1.35 and newer refuses the control groups of this machine. */
-  cgroupV1: z.boolean(),
+  ...systemFacts.shape,
   cores: z.number(),
   /** Bytes. */
   memory: z.number(),

@@ -1,5 +1,5 @@
 import { diskTooSlowForEtcd, slowDisks, smallMachines, unsupportedProcessor } from './hardware-checks.ts'
-import type { Site, SiteCheck } from './machine-facts.ts'
+import type { CheckedMachine, Site, SiteCheck } from './machine-facts.ts'
 import {
   addressOnBridge,
   ciliumNamesInUse,
@@ -20,21 +20,24 @@ import {
   rangesOfRunningCluster,
   resolverInTailnetRange,
 } from './range-checks.ts'
-import { invalidHostname, oldControlGroups, oldKernel, sameHostname, wrongClock } from './system-checks.ts'
+import { invalidHostname, oldSystem, sameHostname, wrongClock } from './system-checks.ts'
 
-const smallMachinesIf =
-  (choice: Site['spec']['smallMachines']): SiteCheck =>
-  (site) =>
-    site.spec.smallMachines === choice ? smallMachines(site) : []
+/** A node whose disk has filled up since it has joined must not keep a run from repairing or upgrading the cluster. */
+const refusesSize = ({ facts }: CheckedMachine, { spec }: Site) => spec.smallMachines === 'refuse' && !facts.node
+
+export const smallMachinesRefused: SiteCheck = (site) =>
+  smallMachines({ ...site, machines: site.machines.filter((machine) => refusesSize(machine, site)) })
+
+const smallMachinesAccepted: SiteCheck = (site) =>
+  smallMachines({ ...site, machines: site.machines.filter((machine) => !refusesSize(machine, site)) })
 
 /** We install nothing on machines with any of these. */
 const FAULTS: readonly SiteCheck[] = [
   unsupportedProcessor,
-  smallMachinesIf('refuse'),
+  smallMachinesRefused,
   diskTooSlowForEtcd,
 
-  oldKernel,
-  oldControlGroups,
+  oldSystem,
   wrongClock,
   invalidHostname,
   sameHostname,
@@ -58,7 +61,7 @@ const FAULTS: readonly SiteCheck[] = [
 
 /** A cluster may work in spite of these. */
 const WARNINGS: readonly SiteCheck[] = [
-  smallMachinesIf('warn'),
+  smallMachinesAccepted,
   slowDisks,
   closedFirewalls,
   addressOnBridge,

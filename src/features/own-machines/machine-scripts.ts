@@ -32,13 +32,18 @@ interface NetworkPlan {
   /** For pods, then for Services. */
   readonly ranges?: readonly string[]
   readonly ports?: readonly NeededPort[]
+  /** Those that a machine with RKE2 doesn't use yet. */
+  readonly newPorts?: readonly NeededPort[]
   readonly floating?: string
 }
+
+const listPorts = (ports: readonly NeededPort[]) =>
+  ports.map(({ protocol, host, port }) => `${protocol}/${host}/${port}`).join(' ')
 
 /** Describes a machine and changes nothing. */
 export const checkMachine = (
   role: MachineRole,
-  { network = '', knownAddresses = [], ranges = [], ports = [], floating = '' }: NetworkPlan = {},
+  { network = '', knownAddresses = [], ranges = [], ports = [], newPorts = [], floating = '' }: NetworkPlan = {},
 ) =>
   defineScript({
     name: 'check-machine',
@@ -52,7 +57,8 @@ export const checkMachine = (
       NETWORK: network,
       KNOWN_ADDRESSES: knownAddresses.join(' '),
       RANGES: ranges.join(' '),
-      PORTS: ports.map(({ protocol, host, port }) => `${protocol}/${host}/${port}`).join(' '),
+      PORTS: listPorts(ports),
+      NEW_PORTS: listPorts(newPorts),
       FLOATING: floating,
     },
     answer: machineFacts,

@@ -42,6 +42,14 @@ export function neededPorts(role: MachineRole, cluster: Cluster): NeededPort[] {
   return [...RKE2_PORTS[role], ...ciliumPorts(cluster.spec), ...ingressPorts(role, cluster)]
 }
 
+/** The ports that new settings add on a machine with RKE2. @param formers the settings that it may have so far */
+export function addedPorts(role: MachineRole, cluster: Cluster, formers: readonly ClusterSpec[]): NeededPort[] {
+  const used = formers.flatMap((spec) => neededPorts(role, { ...cluster, spec }))
+  return neededPorts(role, cluster).filter(
+    ({ protocol, port }) => !used.some((one) => one.protocol === protocol && one.port === port),
+  )
+}
+
 /** The defaults are those of Cilium's chart. Any node may run the operator. */
 function ciliumPorts(spec: ClusterSpec): NeededPort[] {
   const values = ciliumValues(spec)

@@ -10,33 +10,27 @@ import { runningButOfflineAdvice } from '../../decisions/failures/machine-advice
 import { allNodes, MACHINE_ROLES, type MachineRole } from '../../decisions/state/nodes.ts'
 import { clusterTags, type Tags, tagKeys } from '../../decisions/state/tags.ts'
 import { artifactsUrl } from '../../decisions/values/version.ts'
-import { markAdvice } from '../../migrations/unmarked-rke2.ts'
 import { confirmExpiry } from '../../phases/lifetime/ensure-expiry.ts'
 import type { MachineLifecycle } from '../../phases/machine-lifecycle.ts'
 import { deleteNodesByName } from '../../phases/nodes/nodes-by-name.ts'
 import { setUpNodes } from '../../phases/nodes/set-up-nodes.ts'
 import { tagHybridNode } from '../../platform/aws/hybrid-nodes.ts'
 import { ec2Machines } from '../../platform/machines/ec2.ts'
-import { answersOf, nodeAnswersOf } from '../../platform/nodes/node-failure.ts'
+import { answersOf } from '../../platform/nodes/node-failure.ts'
 import { fetchRke2 } from '../../platform/nodes/scripts.ts'
 import { UserError } from '../../runtime/errors.ts'
 import { nodesAre } from '../../runtime/events.ts'
 import { pluralize } from '../../runtime/pluralize.ts'
+import { checkMachines, findUnsuitable } from './check-machines.ts'
 import { ensureHybridRoles } from './ensure-hybrid-roles.ts'
-import { smallMachines } from './hardware-checks.ts'
 import { joinTailnet } from './join-tailnet.ts'
-import type { CheckedMachine, Site } from './machine-facts.ts'
-import { machineFaults, machineWarnings } from './machine-faults.ts'
-import { checkMachine } from './machine-scripts.ts'
+import type { CheckedMachine } from './machine-facts.ts'
 import { routeTailnet } from './mesh-routes.ts'
-import { neededPorts } from './needed-ports.ts'
-import { keepNodeIdentity } from './node-checks.ts'
-import { chooseRouterId } from './pair-checks.ts'
-import { pairTags, preparePair, storedPair } from './prepare-pair.ts'
-import { clusterRanges } from './range-checks.ts'
+import { pairTags, preparePair } from './prepare-pair.ts'
 import {
   assertEnoughStay,
   awaitedMachines,
+  chooseMachines,
   invitationAdvice,
   type RegisteredMachine,
   registeredMachines,
@@ -58,6 +52,7 @@ export const ownLifecycle: MachineLifecycle = {
     state === 'running'
       ? undefined
       : `${name} is offline, so what the cluster installed could not be removed from it`,
+  findUnsuitable,
   awaitedMachines,
   assertEnoughStay,
   hasReturningServer,
@@ -92,11 +87,8 @@ async function provision(context: Context): Promise<void> {
   const ofRun = await takeOver(context, owner)
   const machines = await awaitRegistered(context)
   const site = await checkMachines(context, machines, chosenVersion)
-  const checked = site.machines
+  const { machines: checked, rke2Version } = site
   await deregisterReplaced(context, checked)
-  // The version is in the tags of the nodes, unless all of them have registered again.
-  const installed = checked.find(({ role, facts }) => role === 'server' && facts.node)?.facts.node?.version
-  const rke2Version = (!allNodes(existing).length && installed) || chosenVersion
   const tags = clusterTags(owner)
   await ensureHybridRoles(context, { tags, hasMachines: true })
   await ensureToken(context, { ...tags, ...ofRun }, existing)
@@ -133,7 +125,6 @@ async function provision(context: Context): Promise<void> {
   )
 }
 
-/** Chooses the machines for each role: first those that are already in the cluster, then the others by hostname. */
 async function awaitRegistered(context: Context): Promise<RegisteredMachine[]> {
   const { spec } = context
   const wanted = wantedMachines(spec)
@@ -142,13 +133,7 @@ async function awaitRegistered(context: Context): Promise<RegisteredMachine[]> {
     next: `${invitationAdvice(spec)} If a machine has joined but is missing here, start it. ${runningButOfflineAdvice()} Copies of one registered disk count as one machine.`,
     probe: async () => {
       const all = await registeredMachines(context)
-      const online = all.filter((machine) => machine.online)
-      const chosen = (role: MachineRole) =>
-        online
-          .filter((machine) => machine.role === role)
-          .toSorted((a, b) => indexOf(a) - indexOf(b) || a.hostname.localeCompare(b.hostname))
-          .slice(0, wanted[role])
-      const machines = MACHINE_ROLES.flatMap(chosen)
+      const machines = chooseMachines(all, spec)
       const lacking = MACHINE_ROLES.flatMap((role) =>
         missingOf(role, wanted[role] - machines.filter((machine) => machine.role === role).length),
       )
@@ -162,55 +147,6 @@ async function awaitRegistered(context: Context): Promise<RegisteredMachine[]> {
 }
 
 const missingOf = (role: MachineRole, count: number) => (count > 0 ? [pluralize(count, role)] : [])
-
-/** Machines without an index come last. */
-const indexOf = ({ tags }: RegisteredMachine) => Number(tags[tagKeys.index] ?? Number.MAX_SAFE_INTEGER)
-
-async function checkMachines(
-  context: Context,
-  machines: readonly RegisteredMachine[],
-  rke2Version: string,
-): Promise<Site> {
-  const { runner, spec, log } = context
-  const stored = storedPair(machines)
-  const floating = stored?.address ?? spec.balancerAddress
-  const scriptFor = (role: MachineRole) =>
-    checkMachine(role, {
-      network: spec.machineNetwork,
-      knownAddresses: machines.flatMap(
-        (machine) => (machine.role === role && machine.tags[tagKeys.address]) || [],
-      ),
-      ranges: clusterRanges(spec).map(({ range }) => range),
-      ports: neededPorts(role, { spec, rke2Version }),
-      floating,
-    })
-  const check = async (role: MachineRole) => {
-    const nodes = machines
-      .filter((machine) => machine.role === role)
-      .map(({ id, hostname }) => ({ instanceId: id, name: hostname }))
-    if (!nodes.length) return []
-    const answers = nodeAnswersOf(await runner.run(scriptFor(role), nodes))
-    return answers.map(({ node, answer }) => ({
-      id: node.instanceId,
-      role,
-      facts: keepNodeIdentity(answer, spec.mesh),
-    }))
-  }
-  const checked = (await Promise.all(MACHINE_ROLES.map(check))).flat()
-  const pair =
-    spec.balancer === 'nginx'
-      ? (stored ?? { address: floating, routerId: chooseRouterId(floating, checked) })
-      : undefined
-  const site = { machines: checked, spec, rke2Version, pair }
-  const faults = machineFaults(site)
-  if (faults.length)
-    throw new UserError(faults.join('\n'), {
-      code: 'machines-unsuitable',
-      hint: `Nothing was installed.${smallMachines(site).length && spec.smallMachines === 'refuse' ? ' To use small machines anyway, set small-machines: warn.' : ''}${markAdvice(checked, machines)}`,
-    })
-  for (const warning of machineWarnings(site)) log.warning(warning)
-  return site
-}
 
 /** Tags, by machine id, that add registered machines to the cluster. A machine keeps its index. */
 function nodeTagsOf(

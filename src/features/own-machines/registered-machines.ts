@@ -1,6 +1,6 @@
 import type { Context } from '../../context/context.ts'
 import type { ClusterSpec } from '../../decisions/settings/spec.ts'
-import { allNodes, type MachineRole } from '../../decisions/state/nodes.ts'
+import { allNodes, MACHINE_ROLES, type MachineRole } from '../../decisions/state/nodes.ts'
 import { tagKeys } from '../../decisions/state/tags.ts'
 import { findActivations, type HybridNode, ownMachinesWithTags } from '../../platform/aws/hybrid-nodes.ts'
 import { UserError } from '../../runtime/errors.ts'
@@ -28,6 +28,18 @@ export const wantedMachines = ({ servers, agents, balancer }: ClusterSpec): Reco
   agent: agents,
   balancer: balancer === 'nginx' ? 2 : 0,
 })
+
+/** Machines without an index come last. */
+const indexOf = ({ tags }: RegisteredMachine) => Number(tags[tagKeys.index] ?? Number.MAX_SAFE_INTEGER)
+
+/** Chooses online machines for each role: first those that are already in the cluster, then the others by hostname. */
+export const chooseMachines = (registered: readonly RegisteredMachine[], spec: ClusterSpec): RegisteredMachine[] =>
+  MACHINE_ROLES.flatMap((role) =>
+    registered
+      .filter((machine) => machine.online && machine.role === role)
+      .toSorted((a, b) => indexOf(a) - indexOf(b) || a.hostname.localeCompare(b.hostname))
+      .slice(0, wantedMachines(spec)[role]),
+  )
 
 /** The advice repeats the size, because a run that ends before its machines have joined doesn't store it. */
 export const invitationAdvice = ({ servers, agents }: ClusterSpec): string =>

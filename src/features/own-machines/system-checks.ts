@@ -1,5 +1,6 @@
 import { chartMinors } from '../../decisions/cilium/cilium-chart.ts'
-import { duplicates, eachMachine, eachNode, type SiteCheck } from './machine-facts.ts'
+import { compact } from '../../runtime/compact.ts'
+import { duplicates, eachMachine, eachNode, type SiteCheck, type SystemFacts } from './machine-facts.ts'
 
 /** Larger clock differences break certificates and leases. */
 const CLOCK_SECONDS = 5
@@ -32,20 +33,28 @@ const validName = (hostname: string): string =>
 export const sameHostname: SiteCheck = ({ machines }) =>
   duplicates(machines, 'hostname', 'Nodes are named after their hostname: rename one with hostnamectl')
 
-/** Kubernetes' changelog of 1.35: failCgroupV1 is true by default. */
-export const oldControlGroups = eachNode(
-  ({ facts }, { rke2Version }) =>
-    facts.cgroupV1 &&
-    Number(rke2Version.split('.')[1]) >= 35 &&
-    `it uses cgroup v1, which the kubelet of ${rke2Version} does not support. Restart it with systemd.unified_cgroup_hierarchy=1 on the kernel’s command line, or use a newer system`,
-)
-
-export const oldKernel = eachNode(
-  ({ facts: { kernel } }, { rke2Version }) =>
-    chartMinors(rke2Version)[0] >= 18 &&
+/** What a version of RKE2 needs of a machine: each returns the fault, if there is one. */
+const NEEDS: readonly ((facts: SystemFacts, version: string) => string | false)[] = [
+  ({ kernel }, version) =>
+    chartMinors(version)[0] >= 18 &&
     isOldKernel(kernel) &&
     `Cilium needs Linux 5.10 or newer, or 4.18 on Red Hat 8.10, but this machine has ${kernel}`,
-)
+  // Kubernetes' changelog of 1.35: failCgroupV1 is true by default.
+  ({ cgroupV1 }, version) =>
+    cgroupV1 &&
+    Number(version.split('.')[1]) >= 35 &&
+    `it uses cgroup v1, which the kubelet of ${version} does not support. Restart it with systemd.unified_cgroup_hierarchy=1 on the kernel’s command line, or use a newer system`,
+]
+
+/** Why a machine can't run a version. @param running its present version: what that needs too is known to work */
+export const systemFaults = (facts: SystemFacts, version: string, running?: string): string[] =>
+  compact(NEEDS.map((need) => !(running && need(facts, running)) && need(facts, version)))
+
+/** A node keeps its version, except for a server in a restore. An upgrade asks `systemFaults` itself, on every kind of machine. */
+export const oldSystem = eachNode(({ role, facts }, { spec, rke2Version }) => {
+  const keepsVersion = facts.node && !(role === 'server' && spec.restoreFrom)
+  return keepsVersion ? [] : systemFaults(facts, rke2Version, facts.node?.version)
+})
 
 /** Whether the kernel is older than the system requirements of Cilium 1.18 and newer. */
 function isOldKernel(kernel: string): boolean {

@@ -7,9 +7,10 @@ import { operate } from '../../operations/operate.ts'
 import { numbered, type Operation, type Plan } from '../../operations/operation.ts'
 import { clusterPhases } from '../../operations/run-start.ts'
 import { confirmProtection } from '../../phases/lifetime/ensure-protection.ts'
+import { lifecycleFor } from '../../phases/machine-lifecycle.ts'
 import { sourceFor } from '../../platform/machines/find-machines.ts'
 import type { ActionIo } from '../../runtime/define-action.ts'
-import { UserError } from '../../runtime/errors.ts'
+import { throwAll, UserError } from '../../runtime/errors.ts'
 import type { Parsed } from '../../runtime/inputs.ts'
 import { plain } from '../../runtime/markdown-table.ts'
 import { settingOf, thisStep } from '../../runtime/next-step.ts'
@@ -84,6 +85,8 @@ async function planRecovery(context: Context) {
   const recovery = recoveryPlan(survey)
   if ('error' in recovery)
     throw new UserError(recovery.error, { code: 'recovery-refused', hint: recovery.hint })
+  // The survivors and their replacements would otherwise be refused only after the reset.
+  throwAll((await lifecycleFor(context.spec).findUnsuitable?.(context)) ?? [])
   const working = survey.inspected.filter((server) => server.healthy || server === recovery.source)
   const missing = context.spec.servers - working.length - recovery.outdated.length
   const steps = describeRecovery(recovery, { missing, isInvited: sourceFor(context.spec).isInvited })

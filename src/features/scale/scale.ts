@@ -13,7 +13,7 @@ import { confirmProtection } from '../../phases/lifetime/ensure-protection.ts'
 import { lifecycleFor } from '../../phases/machine-lifecycle.ts'
 import { findReadyServer } from '../../phases/nodes/ready-server.ts'
 import { sourceFor, sourceOf } from '../../platform/machines/find-machines.ts'
-import { UserError } from '../../runtime/errors.ts'
+import { throwAll, UserError } from '../../runtime/errors.ts'
 import type { Parsed } from '../../runtime/inputs.ts'
 import { firstLines, formatNames } from '../../runtime/name-ranges.ts'
 import { settingOf, step, thisStep } from '../../runtime/next-step.ts'
@@ -47,6 +47,7 @@ export const scalePlanner: Planner<unknown, Plan & CheckedPlan> = {
     const lifecycle = lifecycleFor(context.spec)
     await lifecycle.assertEnoughStay?.(context)
     const awaited = (isGrowing(plan) && (await lifecycle.awaitedMachines?.(context))) || []
+    if (isGrowing(plan)) throwAll((await lifecycle.findUnsuitable?.(context)) ?? [])
     const steps = [
       ...awaited.map((machines) => `wait for ${machines} to run the command from the invitation`),
       ...describeScale(plan, sourceFor(context.spec).wording.add),

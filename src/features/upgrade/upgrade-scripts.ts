@@ -1,8 +1,12 @@
 import * as z from 'zod'
-import { defineScript, pythonProgram } from '../../platform/nodes/define-script.ts'
+import { compressPython, defineScript, pythonProgram } from '../../platform/nodes/define-script.ts'
 import { preparationFor } from '../../platform/nodes/prepare-machine.ts'
 import { type Release, releaseSettings } from '../../platform/nodes/scripts.ts'
 import { rangesOfNames } from '../../runtime/name-ranges.ts'
+import { systemFacts } from '../own-machines/machine-facts.ts'
+import * as machineModules from '../own-machines/python-modules.ts'
+import checkSystemBody from './scripts/check-system.py'
+import { crashList } from '../../decisions/failures/crash-loop.ts'
 import awaitRestartedBody from './scripts/await-restarted.py'
 import awaitSettledBody from './scripts/await-settled.py'
 import chartSettingsBody from './scripts/chart-settings.py'
@@ -23,6 +27,14 @@ export const checkSpace = (version: string) =>
       release: z.number(),
       disks: z.array(z.object({ path: z.string().regex(/^[\w/-]+$/), free: z.number(), size: z.number() })),
     }),
+  })
+
+/** What decides whether a node can run another version. Changes nothing. */
+export const checkSystem = () =>
+  defineScript({
+    name: 'check-system',
+    body: pythonProgram(compressPython(checkSystemBody, machineModules)),
+    answer: systemFacts,
   })
 
 /** Downloads a version beside the one that runs. `withNginx` adds the images of ingress-nginx, if the mirror has them. */
@@ -92,6 +104,7 @@ export const rollBackSettings = (unit: 'rke2-server' | 'rke2-agent') =>
 const settledAnswer = z.object({
   /** Empty once all is well. */
   missing: z.string(),
+  crashes: crashList,
 })
 
 /** Waits until these nodes run a version and are Ready, with their control plane, for at most `withinSeconds`. Runs on a server. */

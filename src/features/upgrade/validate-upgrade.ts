@@ -14,9 +14,11 @@ import { sourceFor } from '../../platform/machines/find-machines.ts'
 import { answersOf } from '../../platform/nodes/node-failure.ts'
 import { throwAll, UserError } from '../../runtime/errors.ts'
 import { firstLines, formatNames, groupLines } from '../../runtime/name-ranges.ts'
+import { lifecycleFor } from '../../phases/machine-lifecycle.ts'
+import { systemFaults } from '../own-machines/system-checks.ts'
 import { FIXED_KEYS, fixedSettingFaults } from './fixed-settings.ts'
 import type { RunningNode, UpgradePlan } from './upgrade-plan.ts'
-import { chartSettings, checkSettings, checkSpace } from './upgrade-scripts.ts'
+import { chartSettings, checkSettings, checkSpace, checkSystem } from './upgrade-scripts.ts'
 import { spaceFaults } from './upgrade-space.ts'
 
 interface Proposal {
@@ -38,10 +40,12 @@ export async function validateUpgrade(context: Context, proposal: Proposal): Pro
   const servers = mergeSettings(spec.rke2Config, spec.rke2ServerConfig)
   const keeps = keepsIngress(servers, version)
   const asksCharts = keeps || FIXED_KEYS.some((key) => config.server.keys.includes(key))
-  const [charts, overridden, full] = await Promise.all([
+  const [charts, overridden, full, tooOld, unsuitable] = await Promise.all([
     asksCharts ? fetchChartSettings(context, running) : undefined,
     findOverrides(context, proposal),
     findFullDisks(context, proposal),
+    findOldSystems(context, proposal),
+    'steps' in plan && plan.steps.length ? lifecycleFor(spec).findUnsuitable?.(context, version) : [],
   ])
   const keepsNginx = keeps && charts?.ingress === 'ingress-nginx'
   const kept = keepsNginx && !dropsNginx(version) ? { 'ingress-controller': ['ingress-nginx'] } : {}
@@ -69,6 +73,8 @@ export async function validateUpgrade(context: Context, proposal: Proposal): Pro
       'Remove the keys from these files, because RKE2 reads them after config.yaml. Nothing was changed.',
     ),
     ...asError(full, 'disk-full', `${makeSpace()} Nothing was changed.`),
+    ...asError(tooOld, 'machines-unsuitable', 'Nothing was changed.'),
+    ...(unsuitable ?? []),
   ])
   warnOfEffects(context, proposal)
   return { withNginx: needsNginxArchive({ ...servers, ...kept }, version) }
@@ -115,6 +121,17 @@ async function findFullDisks({ runner }: Context, { running, version }: Proposal
   const outcomes = nodes.length ? await runner.run(checkSpace(version), nodes) : []
   const remarks = outcomes.flatMap((one) =>
     one.ok ? spaceFaults(one.answer).map((what) => ({ name: one.node.name, what })) : [],
+  )
+  return firstLines(groupLines(remarks))
+}
+
+/** A line for the nodes whose system is too old for the version. A node that does not answer is left to the checks. */
+async function findOldSystems({ runner }: Context, { running, version }: Proposal): Promise<string[]> {
+  const behind = running.filter((one) => one.version !== version)
+  const nodes = behind.map(({ node }) => node)
+  const outcomes = nodes.length ? await runner.run(checkSystem(), nodes) : []
+  const remarks = outcomes.flatMap((one, at) =>
+    one.ok ? systemFaults(one.answer, version, behind[at]?.version).map((what) => ({ name: one.node.name, what })) : [],
   )
   return firstLines(groupLines(remarks))
 }

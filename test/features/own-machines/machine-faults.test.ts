@@ -64,3 +64,18 @@ test.each([
 ])('Linux %s has %i faults', (kernel, count) => {
   expect(faults({ kernel })).toHaveLength(count)
 })
+
+const node = { name: 'rack1-srv01', address: aMachine.address, hasAddress: true, version: 'v1.34.1+rke2r1' }
+
+test('a node keeps its version, unless it is a server in a restore', () => {
+  const machines = (role) => [{ id: 'mi-1', role, facts: { ...aMachine, cgroupV1: true, node } }]
+  const restore = { spec: { ...spec, restoreFrom: 's3://b/f' }, rke2Version: 'v1.36.6+rke2r1' }
+  expect(faults({ cgroupV1: true, node })).toEqual([])
+  expect(machineFaults({ ...restore, machines: machines('agent') })).toEqual([])
+  expect(machineFaults({ ...restore, machines: machines('server') })).toEqual([expect.stringContaining('cgroup v1')])
+})
+
+test('a disk that has filled up is a fault only on a new machine', () => {
+  expect(faults({ free: 9e9 })).toEqual([expect.stringContaining('9 GB free')])
+  expect(faults({ free: 9e9, node })).toEqual([])
+})

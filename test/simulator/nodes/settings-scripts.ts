@@ -4,6 +4,7 @@ import { type Scripts, withApi } from './script.ts'
 export const settingsScripts: Scripts = {
   'check-settings': () => ({ faults: [] }),
   'check-space': () => ({ release: 1e9, disks: [{ path: '/var/lib', free: 20e9, size: 30e9 }] }),
+  'check-system': () => ({ kernel: '6.8.0-45-generic', cgroupV1: false }),
   'chart-settings': withApi(({ firstVersion = '' }, { machine }) => {
     const config = machine.rke2?.config ?? {}
     const byDefault = /^v1\.3[0-5]\./.test(firstVersion) ? 'ingress-nginx' : 'traefik'

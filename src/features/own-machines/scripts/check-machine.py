@@ -20,7 +20,7 @@ import urllib.request
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
-from lib import machine_network, machine_pair, machine_paths, node
+from lib import machine_network, machine_pair, machine_paths, machine_system, node
 
 STAGE, SSM_URL = sys.argv[1:]
 # What both machines of a load balancer must let in.
@@ -47,15 +47,6 @@ def is_firewalled(role: str) -> bool:
         return role != 'balancer' or not all(map(ask_firewalld, BALANCER_RULES))
     except (OSError, subprocess.TimeoutExpired):
         return False
-
-
-def refuses_cgroups() -> bool:
-    """Whether the kubelet of Kubernetes 1.35 and newer would exit because of control groups v1."""
-    # systemd mounts v1 below a tmpfs.
-    if node.output_of('stat', '-fc', '%T', '/sys/fs/cgroup') != 'tmpfs':
-        return False
-    settings = (file.read_text('utf-8') for file in node.DATA.glob('agent/etc/kubelet.conf.d/*'))
-    return not any(re.search(r'^failCgroupV1:\s*false\b', text, re.MULTILINE) for text in settings)
 
 
 def clock_offset() -> float | None:
@@ -92,8 +83,7 @@ def describe_system(role: str, stage: str) -> dict[str, object]:
     return {
         'hostname': socket.gethostname().split('.')[0].lower(),
         'arch': os.uname().machine,
-        'kernel': '' if is_installed else os.uname().release,
-        'cgroupV1': not is_installed and refuses_cgroups(),
+        **machine_system.describe(),
         'cores': os.cpu_count(),
         'memory': memory(),
         'clock': clock_offset(),

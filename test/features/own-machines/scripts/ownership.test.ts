@@ -112,7 +112,7 @@ test('our RKE2 goes with its data and Cilium’s programs, and what was there be
   expect(machine.run(findRke2()).answer).toEqual({ rke2: 'none' })
   machine.run(installRke2(release))
   machine.add(DATABASE, '/etc/rancher/node/password', '/var/lib/kubelet/config', '/dev/shm/rke2-action-1.gz')
-  expect(machine.run(checkMachine('server')).answer).toMatchObject({ kernel: '', others: [], syncMs: null })
+  expect(machine.run(checkMachine('server')).answer).toMatchObject({ others: [], syncMs: null })
   expect(machine.run(findRke2()).answer).toEqual({ rke2: 'ours' })
   expect(machine.run(restoreMachine()).answer).toEqual({
     left: [],

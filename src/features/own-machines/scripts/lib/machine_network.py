@@ -222,10 +222,10 @@ def find_holder(protocol: str, port: str) -> str:
     return ''.join(f'the interface {name.split("@")[0].rstrip(":")}' for name in tunnels[:1])
 
 
-def find_taken() -> list[dict[str, object]]:
+def find_taken(ports: str) -> list[dict[str, object]]:
     return [
         {'protocol': protocol, 'port': int(port), 'holder': find_holder(protocol, port)}
-        for protocol, host, port in (entry.split('/') for entry in node.setting('PORTS').split())
+        for protocol, host, port in (entry.split('/') for entry in ports.split())
         if is_taken(protocol, host, port)
     ]
 
@@ -238,13 +238,14 @@ def describe(role: str, stage: str) -> dict[str, object]:
     networks = list_networks(addresses, routes)
     if stage == 'installed':
         address = kept[0] if kept else choose_address(addresses, routes, floating)
-        return {'isInstalled': True, 'address': address, 'networks': networks}
+        taken = find_taken(node.setting('NEW_PORTS'))
+        return {'isInstalled': True, 'address': address, 'networks': networks, 'taken': taken}
     address = choose_address(addresses, routes, floating)
     return {
         'address': address,
         'networks': networks,
         'bridge': bridge_with(address, addresses),
-        'taken': find_taken(),
+        'taken': find_taken(node.setting('PORTS')),
         'ciliumDevices': re.findall(r'^\d+: (cilium_\w+)', '\n'.join(ip('link')), re.MULTILINE),
         'ciliumTables': [table for table in CILIUM_TABLES if has_routes(table)],
         'diversion': find_diversion(address, routes),
