@@ -1,12 +1,13 @@
 import type { Context } from '../../context/context.ts'
 import { awaitWithinTimeout } from '../../context/retry-until-visible.ts'
+import { type Crash, watchCrashes } from '../../decisions/failures/crash-loop.ts'
 import { type ClusterNode, nodeNamesOf } from '../../decisions/state/nodes.ts'
 import { awaitRegistered } from '../../phases/nodes/await-agents.ts'
 import { awaitJoined, isDown, isUp, probeServers } from '../../phases/nodes/await-nodes.ts'
 import { runOnServer } from '../../phases/nodes/nodes-by-name.ts'
 import { throwIfAwsTrouble } from '../../platform/aws/aws-trouble.ts'
 import { startAdvice } from '../../platform/machines/start-advice.ts'
-import { answersOf } from '../../platform/nodes/node-failure.ts'
+import { answersOf, crashFailure } from '../../platform/nodes/node-failure.ts'
 import { runningNodes } from '../../platform/nodes/running-nodes.ts'
 import { allOf } from '../../runtime/all-of.ts'
 import { UserError } from '../../runtime/errors.ts'
@@ -15,16 +16,23 @@ import { step } from '../../runtime/next-step.ts'
 import type { RunningNode } from './upgrade-plan.ts'
 import { awaitRestarted, awaitSettled } from './upgrade-scripts.ts'
 
-/** Options for `runOnServer`, with a timeout error that points to the logs. */
-const waitOf = ({ spec }: Context, what: string, readyServer: ClusterNode) => ({
-  what,
-  readyServer,
-  timeoutError: (missing: string) =>
-    new UserError(`after ${spec.timeout} s: ${missing}`, {
-      code: 'timeout',
-      hint: `For the logs of all nodes, run ${step('node-logs')}.`,
-    }),
-})
+/** Options for `runOnServer`, for a wait that ends when a failure repeats unchanged, and at the latest after `timeout`. */
+function waitOf({ spec }: Context, what: string, readyServer: ClusterNode) {
+  const findCertain = watchCrashes()
+  return {
+    what,
+    readyServer,
+    assertMayFinish({ crashes }: { crashes: readonly Crash[] }) {
+      const [crash] = findCertain(crashes)
+      if (crash) throw crashFailure(crash)
+    },
+    timeoutError: (missing: string) =>
+      new UserError(`after ${spec.timeout} s: ${missing}`, {
+        code: 'timeout',
+        hint: `For the logs of all nodes, run ${step('node-logs')}.`,
+      }),
+  }
+}
 
 /**
  * Waits until one restarted server, or some agents, run the version and are Ready. A server also has to be a voter whose API is ready.
@@ -47,7 +55,7 @@ export async function awaitNodesReady(
  * Waits until the next node may restart: every server is a healthy voter and target of the load balancer, no chart is being installed,
  * and Cilium runs on all nodes.
  * @param readyServer a server with the newest version, whose API is ready
- * @throws UserError that names what is missing after `timeout`
+ * @throws UserError as soon as a chart or Cilium keeps failing, else with what is missing after `timeout`
  */
 export async function awaitStable(context: Context, readyServer: ClusterNode): Promise<void> {
   const { servers } = await context.nodes()
@@ -60,7 +68,7 @@ export async function awaitStable(context: Context, readyServer: ClusterNode): P
 
 /**
  * Looks at charts and Cilium again, on a server that is about to restart: leaving the load balancer can take minutes, in which a job may begin.
- * @throws UserError that names what is missing after `timeout`
+ * @throws UserError as soon as a chart or Cilium keeps failing, else with what is missing after `timeout`
  */
 export async function awaitStillStable(context: Context, server: ClusterNode): Promise<void> {
   const script = (withinSeconds: number) => awaitSettled({ retries: false, isNewest: false, withinSeconds })

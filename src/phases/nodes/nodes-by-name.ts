@@ -79,17 +79,24 @@ export async function deleteNodesByName(
   if (deleted.length) context.log.info(`deleted the Nodes of former machines: ${listNames(deleted, 4)}`)
 }
 
+interface ServerWait<Answer> extends Pick<Wait<Answer>, 'what' | 'timeoutError'> {
+  readonly readyServer: ClusterNode
+  /** Gets each answer in which something is missing, and throws if waiting is pointless. */
+  readonly assertMayFinish?: (answer: Answer) => void
+}
+
 /** Runs a script on a server, and retries while something is missing, such as its API server. @param script gets how long it may wait itself */
 export function runOnServer<Answer extends { missing: string }>(
   context: Context,
   script: (withinSeconds: number) => Script<Answer>,
-  { readyServer, ...wait }: Pick<Wait<Answer>, 'what' | 'timeoutError'> & { readyServer: ClusterNode },
+  { readyServer, assertMayFinish, ...wait }: ServerWait<Answer>,
 ): Promise<Answer> {
   return awaitWithinTimeout(context, {
     ...wait,
     next: `Check the API server of ${readyServer.name}: journalctl -u rke2-server.`,
     probe: async (secondsLeft, { runner }) => {
       const [result] = answersOf(await runner.run(script(secondsToProbe(secondsLeft)), [readyServer]))
+      if (result?.missing) assertMayFinish?.(result)
       return result && !result.missing ? { done: result } : { notYet: result?.missing ?? 'no answer' }
     },
   })

@@ -26,15 +26,23 @@ def missing_nodes() -> list[str]:
     return [f'{name} {what}' for name, what in missing.items() if what]
 
 
-def missing_static_pods() -> list[str]:
-    """RKE2 is ready even if a setting crashes the scheduler or a controller manager."""
-    unready = [
+def unready_static_pods() -> list[kube.Object]:
+    return [
         pod
         for pod in pages.items('/api/v1/namespaces/kube-system/pods?labelSelector=tier%3Dcontrol-plane', 8)
         if pod['spec'].get('nodeName') in NAMES and not kube.is_ready(pod)
     ]
+
+
+def missing_static_pods() -> list[str]:
+    """RKE2 is ready even if a setting crashes the scheduler or a controller manager."""
+    unready = unready_static_pods()
     return pods.troubles(unready) or [f'{pod["metadata"]["name"]} is not ready' for pod in unready]
 
 
 # Right after a restart, the API may still show the former pods.
-wait.answer_missing(lambda: missing_nodes() or missing_static_pods(), looks=2)
+wait.answer_missing(
+    lambda: missing_nodes() or missing_static_pods(),
+    looks=2,
+    find_crashes=lambda: pods.crashes(unready_static_pods()),
+)

@@ -10,6 +10,8 @@ SYSTEM = 'namespaces/kube-system'
 # A user's own chart may fail for ever.
 RKE2_JOB = re.compile('helm-(install|delete)-rke2-')
 
+releases = helm.Releases(RKE2_JOB.match)
+
 
 def servers_differ() -> bool:
     """RKE2 stamps each chart with its own version as the least one (charts/build-chart.sh).
@@ -104,6 +106,10 @@ def retry_jobs() -> None:
                 kube.kubectl('-n', 'kube-system', 'delete', 'pod', pod['metadata']['name'], '--wait=false')
 
 
+def cilium_pods() -> list[kube.Object]:
+    return pages.items(f'/api/v1/{SYSTEM}/pods?labelSelector=k8s-app%3Dcilium', 8)
+
+
 def missing_cilium() -> list[str]:
     daemons = pages.get(f'/apis/apps/v1/{SYSTEM}/daemonsets/cilium', 8)
     status = daemons.get('status', {})
@@ -112,16 +118,24 @@ def missing_cilium() -> list[str]:
     is_current = status.get('observedGeneration', 0) >= daemons['metadata'].get('generation', 0)
     if is_current and updated == available == wanted:
         return []
-    agents = pages.items(f'/api/v1/{SYSTEM}/pods?labelSelector=k8s-app%3Dcilium', 8)
-    return [
-        '; '.join([f'Cilium runs on {min(updated, available)} of {wanted} nodes', *pods.troubles(agents)])
-    ]
+    troubles = pods.troubles(cilium_pods())
+    return ['; '.join([f'Cilium runs on {min(updated, available)} of {wanted} nodes', *troubles])]
 
 
 def missing_releases() -> list[str]:
     if servers_differ():
         return pending_releases() or running_jobs()
+    releases.poll(is_rest_ready=False)
     return missing_jobs() or failed_releases()
+
+
+def find_crashes() -> list[kube.Object]:
+    """A chart's failures count only once all servers have the version."""
+    if servers_differ():
+        return pods.crashes(cilium_pods())
+    crashes = pods.crashes([*cilium_pods(), *(pod for job in unfinished_jobs() for pod in pods_of(job))])
+    named = {crash['name'] for crash in crashes}
+    return crashes + [crash for crash in releases.crashes() if crash['name'] not in named]
 
 
 if node.setting('RETRY') == 'true':
@@ -131,4 +145,6 @@ if node.setting('RETRY') == 'true':
     except kube.KubeError as error:
         print(f'no Job is retried early: {error}')
 # A job begins shortly after its chart has changed, so one look is not enough.
-wait.answer_missing(lambda: missing_chart() or missing_releases() or missing_cilium(), looks=3)
+wait.answer_missing(
+    lambda: missing_chart() or missing_releases() or missing_cilium(), looks=3, find_crashes=find_crashes
+)

@@ -7,13 +7,15 @@ until the release is deployed (k3s-io/helm-controller, pkg/controllers/chart/cha
 from __future__ import annotations
 
 from contextlib import suppress
-from typing import NamedTuple
+from typing import Callable, NamedTuple
 
 from lib import kube, pages, pods
 
 SYSTEM = '/api/v1/namespaces/kube-system'
 # The rows of a table have only metadata, so the data of Helm's Secrets stays in the API server.
 AS_TABLE = 'application/json;as=Table;v=v1;g=meta.k8s.io'
+# To list Helm's releases, the API server decrypts every chart.
+POLLS_PER_LISTING = 10
 
 
 class Release(NamedTuple):
@@ -60,3 +62,34 @@ def read_error(name: str) -> str:
             if reason.startswith('Error: '):
                 return reason
     return ''
+
+
+class Releases:
+    """Follows the releases that are not deployed, by the names of their Jobs. A Job's log soon vanishes, so Helm's errors are kept."""
+
+    def __init__(self, is_awaited: Callable[[str], object]) -> None:
+        self.is_awaited = is_awaited
+        self.polls = 0
+        self.undeployed: dict[str, Release] = {}
+        self.errors: dict[str, str] = {}
+
+    def failing(self) -> dict[str, Release]:
+        return {job: release for job, release in self.undeployed.items() if release.failures}
+
+    def poll(self, is_rest_ready: bool) -> None:
+        if is_rest_ready or self.failing() or self.polls % POLLS_PER_LISTING == 0:
+            self.undeployed = {
+                job_of(release): release
+                for release in undeployed_releases()
+                if self.is_awaited(job_of(release)) and not release.status.startswith('uninstall')
+            }
+        self.polls += 1
+        for job, release in self.failing().items():
+            self.errors[job] = read_error(release.name) or self.errors.get(job, '')
+
+    def crashes(self) -> list[kube.Object]:
+        return [
+            {'name': job, 'id': job, 'release': one.name, 'runs': one.failures, 'reason': self.errors[job]}
+            for job, one in self.failing().items()
+            if self.errors[job]
+        ]

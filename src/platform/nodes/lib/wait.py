@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import time
 from collections.abc import Callable
+from contextlib import suppress
 from typing import TypeVar
 
 from lib import kube, node
@@ -21,10 +22,15 @@ def poll(probe: Callable[[], State], is_done: Callable[[State], object], pause: 
         time.sleep(pause)
 
 
-def answer_missing(find_missing: Callable[[], list[str]], looks: int = 1) -> None:
+def answer_missing(
+    find_missing: Callable[[], list[str]],
+    looks: int = 1,
+    find_crashes: Callable[[], list[kube.Object]] = list,
+) -> None:
     """Answers with what is still missing after the WITHIN seconds of the settings.
 
     The answer is empty as soon as nothing was missing in this many looks in a row, a second apart.
+    Otherwise it also has the first two of `find_crashes`, if there are any.
     """
     deadline = time.monotonic() + int(node.setting('WITHIN'))
     calm = 0
@@ -35,6 +41,10 @@ def answer_missing(find_missing: Callable[[], list[str]], looks: int = 1) -> Non
             missing = [f'the API does not answer: {error}']
         calm = 0 if missing else calm + 1
         if calm == looks or (missing and time.monotonic() >= deadline):
-            node.answer({'missing': ', '.join(missing[:3])[:1200]})
+            answer: kube.Object = {'missing': ', '.join(missing[:3])[:1200]}
+            with suppress(kube.KubeError):
+                crashes = find_crashes()[:2] if missing else []
+                answer.update({'crashes': crashes} if crashes else {})
+            node.answer(answer)
             return
         time.sleep(1)

@@ -78,7 +78,7 @@ test.each([
 ])('a restarted server %s', (_, state, missing) => {
   const { run } = apiWith({ [NODES]: { items: [node('a-server-1', NEW)] }, ...state })
   const { answer } = run(awaitRestarted({ names: ['a-server-1'], version: NEW, withinSeconds: 0 }))
-  expect(answer).toEqual({ missing: missing && expect.stringContaining(missing) })
+  expect(answer).toMatchObject({ missing: missing && expect.stringContaining(missing) })
 })
 
 const SERVERS = `${NODES}?labelSelector=node-role.kubernetes.io%2Fcontrol-plane`
@@ -156,7 +156,7 @@ test.each([
   ],
 ])('what the next node waits for if %s', (_, state, missing) => {
   const { answer } = apiWith({ ...calm, ...state }).run(awaitSettled({ retries: false, withinSeconds: 0 }))
-  expect(answer).toEqual({ missing: missing && expect.stringMatching(missing) })
+  expect(answer).toMatchObject({ missing: missing && expect.stringMatching(missing) })
 })
 
 test.each([
@@ -178,4 +178,12 @@ test('a server that is not upgraded yet does not wait for its own, older chart',
   expect(run(awaitSettled({ retries: false, isNewest: false, withinSeconds: 0 })).answer).toEqual({
     missing: '',
   })
+})
+
+test.each([
+  ['after the last server', {}, [expect.objectContaining({ runs: 3, reason: expect.stringContaining('do not match') })]],
+  ['while an old server may refuse it', { ...mixed, secrets: '2 rke2-cilium pending-upgrade,' }, undefined],
+])('the failures of a chart %s', (_, state, crashes) => {
+  const { run } = apiWith({ ...calm, ...failingJob(2), ...state })
+  expect(run(awaitSettled({ retries: false, withinSeconds: 0 })).answer.crashes).toEqual(crashes)
 })

@@ -29,9 +29,6 @@ RELAY = 'hubble-relay'
 SNAPSHOT_CONTROLLER = 'rke2-snapshot-controller'
 SNAPSHOT_PROBE = '8080/proxy/healthz/leader-election'
 
-# To list Helm's releases, the API server decrypts every chart.
-POLLS_PER_LISTING = 10
-
 get = partial(pages.get, limit=10, missing_ok=True)
 
 
@@ -117,37 +114,7 @@ def find_starting() -> list[str]:
     ]
 
 
-class Releases:
-    """Follows the releases that are not deployed, by the names of their Jobs. A Job's log soon vanishes, so Helm's errors are kept."""
-
-    def __init__(self) -> None:
-        self.polls = 0
-        self.undeployed: dict[str, helm.Release] = {}
-        self.errors: dict[str, str] = {}
-
-    def failing(self) -> dict[str, helm.Release]:
-        return {job: release for job, release in self.undeployed.items() if release.failures}
-
-    def poll(self, is_rest_ready: bool) -> None:
-        if is_rest_ready or self.failing() or self.polls % POLLS_PER_LISTING == 0:
-            self.undeployed = {
-                helm.job_of(release): release
-                for release in helm.undeployed_releases()
-                if is_awaited(helm.job_of(release)) and not release.status.startswith('uninstall')
-            }
-        self.polls += 1
-        for job, release in self.failing().items():
-            self.errors[job] = helm.read_error(release.name) or self.errors.get(job, '')
-
-    def crashes(self) -> list[kube.Object]:
-        return [
-            {'name': job, 'id': job, 'release': one.name, 'runs': one.failures, 'reason': self.errors[job]}
-            for job, one in self.failing().items()
-            if self.errors[job]
-        ]
-
-
-releases = Releases()
+releases = helm.Releases(is_awaited)
 
 
 def answers_dns(address: str) -> bool:
