@@ -18,6 +18,7 @@ import { assertBucketExists } from '../features/backups/configure-backups.ts'
 import { inheritBackupKeep } from '../features/backups/inherit-keep.ts'
 import { prepareRestore } from '../features/backups/prepare-restore.ts'
 import type { Restore } from '../features/backups/restore-faults.ts'
+import { assertSnapshotsCanArrive } from '../features/backups/snapshot-settings.ts'
 import { type ImagePhases, planImages, withBuiltImages } from '../features/container-images/with-images.ts'
 import { assertRoomForPods } from '../features/scale/remove-nodes.ts'
 import { readSurvivingNodes } from '../phases/known-clusters.ts'
@@ -59,6 +60,7 @@ export const previewPlanner: Planner<unknown, UpPlan> = {
     const isUnknownName = changes?.progress === 'new' && !changes.stored && !nodes.servers.length
     if (isUnknownName) await checkName(context, chosen)
     if (spec.backupTo) await checkBucket(context)
+    await assertSnapshotsCanArrive(context)
     const wasRestored = !restore && 'restore-from' in chosen
     if (wasRestored) assertRestoreUnfinished(context)
     if (chosen['balancer-address']) await assertSameAddress(context)
@@ -146,6 +148,7 @@ export const phasePlanner = (name: PhaseName, given: Given, env: Env): Planner<P
     return inheritBackupKeep(context, { ...requested, unused: await findUnused(context, replaceable) })
   },
   async plan(context, _, { unused = [] }) {
+    if (name === 'bootstrap-first-server') await assertSnapshotsCanArrive(context)
     const { chain } = findJobCluster(context, env)
     const isStart = chain?.stage === 'provisioned' && !chain.isContinued
     const images = name === 'install-cilium' && { images: await planImages(context) }

@@ -15,6 +15,7 @@ import { step } from '../../runtime/next-step.ts'
 import { pluralize } from '../../runtime/pluralize.ts'
 import { tidyWarning } from './backup-record.ts'
 import { LOST_KEY, RESCUE } from './backup-secrets.ts'
+import { evaluateCopies, LATE_SECONDS, readCopies, type ServerCopies } from './snapshot-copies.ts'
 
 export const snapshots: Check = {
   name: 'snapshots',
@@ -25,7 +26,7 @@ export const snapshots: Check = {
   repairable: true,
   async run({ servers, context }) {
     const probes = await servers('etcd')
-    const verdict = evaluateSnapshots(probes)
+    const verdict = evaluateSnapshots(probes, await readCopies(context, probes))
     const hasBackups = answers(probes).some(({ answer }) => answer.snapshots.backup)
     if (verdict.status === 'fail') return verdict
     const evidence = [verdict.detail, ...(verdict.evidence ?? [])]
@@ -56,14 +57,12 @@ export const snapshots: Check = {
 
 type Snapshots = ServerProbe['snapshots'] & { readonly name: string }
 
-// RKE2 takes a snapshot in seconds, but a busy server may start it late.
-const LATE_SECONDS = 1800
-
-export function evaluateSnapshots(servers: readonly NodeAnswer<ServerProbe>[]): Verdict {
+export function evaluateSnapshots(servers: readonly NodeAnswer<ServerProbe>[], copies: readonly ServerCopies[] = []): Verdict {
   const incomplete = noAnswer(servers)
   if (incomplete) return incomplete
   const found = answers(servers).map(({ node: { name }, answer }) => ({ name, ...answer.snapshots }))
-  const own = evaluateOnDisks(found)
+  const onDisks = evaluateOnDisks(found)
+  const own = found.some(({ s3 }) => s3) ? withCopies(onDisks, evaluateCopies(copies)) : onDisks
   const backups = evaluateBackups(
     found.flatMap(({ name, upSeconds, backup }) => (backup ? { name, upSeconds, ...backup } : [])),
   )
@@ -71,6 +70,13 @@ export function evaluateSnapshots(servers: readonly NodeAnswer<ServerProbe>[]): 
   if (backups.status !== 'fail' && (own.status === 'warn' || own.status === 'fail'))
     return { ...own, detail: `${own.detail}; ${backups.detail}` }
   return { ...backups, evidence: own.evidence ?? [] }
+}
+
+/** A problem with the snapshots themselves comes first, unless it is a warning and their copies have failed. */
+function withCopies(onDisks: Verdict, copies: Verdict): Verdict {
+  const comesFirst = onDisks.status === 'warn' ? copies.status !== 'fail' : onDisks.status !== 'pass'
+  if (comesFirst) return onDisks
+  return { ...copies, detail: `${onDisks.detail}; ${copies.detail}`, evidence: onDisks.evidence ?? [] }
 }
 
 /** The snapshots of RKE2's own schedule. */
@@ -116,11 +122,11 @@ function evaluateOnDisks(found: readonly Snapshots[]): Verdict {
       `To find the cause, run journalctl -u rke2-server | grep -i snapshot on a server. Take a snapshot now: ${SAVE}`,
       { evidence },
     )
-  const where = scheduled.some(({ s3 }) => s3) ? 'copies go to S3' : 'only on the servers’ own disks'
+  const where = scheduled.some(({ s3 }) => s3) ? '' : '; only on the servers’ own disks'
   const total = found.reduce((sum, { count }) => sum + count, 0)
   return pass(
     newest
-      ? `the newest of ${pluralize(total, 'snapshot')} is ${formatAge(newest.ageSeconds)} old; ${where}`
+      ? `the newest of ${pluralize(total, 'snapshot')} is ${formatAge(newest.ageSeconds)} old${where}`
       : 'no snapshot is due yet because etcd has just started',
     { evidence },
   )
@@ -136,7 +142,7 @@ function isOverdue({ count, ageSeconds, upSeconds }: Snapshots, gapSeconds = 0):
 
 function describe(found: Snapshots): string {
   const { name, disabled, schedule, directory, s3, count, newest, ageSeconds, bytes } = found
-  const plan = disabled ? 'turned off' : `schedule ${schedule}${s3 ? ', copied to S3' : ''}`
+  const plan = disabled ? 'turned off' : `schedule ${schedule}${s3 ? ', to be copied to S3' : ''}`
   const last = count
     ? `; newest: ${newest}, ${formatAge(ageSeconds)} old, ${(bytes / 1_000_000).toFixed(1)} MB`
     : ''

@@ -16,6 +16,7 @@ import { throwAll, UserError } from '../../runtime/errors.ts'
 import { firstLines, formatNames, groupLines } from '../../runtime/name-ranges.ts'
 import { lifecycleFor } from '../../phases/machine-lifecycle.ts'
 import { systemFaults } from '../own-machines/system-checks.ts'
+import { assertSnapshotsCanArrive } from '../backups/snapshot-settings.ts'
 import { FIXED_KEYS, fixedSettingFaults } from './fixed-settings.ts'
 import type { RunningNode, UpgradePlan } from './upgrade-plan.ts'
 import { chartSettings, checkSettings, checkSpace, checkSystem } from './upgrade-scripts.ts'
@@ -76,6 +77,7 @@ export async function validateUpgrade(context: Context, proposal: Proposal): Pro
     ...asError(tooOld, 'machines-unsuitable', 'Nothing was changed.'),
     ...(unsuitable ?? []),
   ])
+  await assertSnapshotsCanArrive(context)
   warnOfEffects(context, proposal)
   return { withNginx: needsNginxArchive({ ...servers, ...kept }, version) }
 }

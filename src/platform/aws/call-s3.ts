@@ -118,6 +118,10 @@ const unavailable = (cause: unknown) =>
 // A part of an upload takes this long with 1 Mbit/s. A connection without progress ends sooner.
 const UPLOAD_TIMEOUT_MS = 300_000
 
+/** The bucket's region, if an error of the SDK names it. */
+export const regionIn = (error: unknown): string | undefined =>
+  (error as Partial<S3ServiceException> | undefined)?.$response?.headers['x-amz-bucket-region']
+
 /** Follows a redirect to the bucket's region. */
 async function send<Input extends ServiceInputTypes, Output extends ServiceOutputTypes>(
   { aws, signal, optionalSeconds }: S3Context,
@@ -133,8 +137,8 @@ async function send<Input extends ServiceInputTypes, Output extends ServiceOutpu
     withCallOptions(await s3Client(aws, region), ofPolicy).send(command, options)
   const tried = bucketRegion(aws, location.bucket)
   return sendTo(tried)
-    .catch((error: Partial<S3ServiceException>) => {
-      const region = error.$response?.headers['x-amz-bucket-region']
+    .catch((error: unknown) => {
+      const region = regionIn(error)
       if (!region || region === tried) throw error
       getState(aws).regions.set(location.bucket, region)
       return sendTo(region)

@@ -1,7 +1,7 @@
 import type { Readable } from 'node:stream'
 import type { S3Location } from '../../decisions/values/s3-url.ts'
 import { UserError } from '../../runtime/errors.ts'
-import { bucketInput, bucketRegion, callS3, loadS3, retryS3, type S3Context } from './call-s3.ts'
+import { bucketInput, bucketRegion, callS3, loadS3, regionIn, retryS3, type S3Context } from './call-s3.ts'
 import { awsCode, ignoreErrors, isTransient } from './errors.ts'
 
 // Each function throws a UserError if S3 refuses, or keeps failing.
@@ -31,6 +31,17 @@ export async function listObjects(
     next = page.NextContinuationToken
   } while (next)
   return { files, folders }
+}
+
+/** The region of a bucket, which S3 also tells a caller who may not list it. */
+export async function findBucketRegion(context: S3Context, bucket: string): Promise<string> {
+  const { ListObjectsV2Command } = await loadS3()
+  const command = new ListObjectsV2Command({ Bucket: bucket, MaxKeys: 1 })
+  await callS3(context, { bucket, key: '' }, command).catch((error: unknown) => {
+    // A proxy's refusal names no region.
+    if (!(error instanceof UserError && isDenied(error) && regionIn(error.cause))) throw error
+  })
+  return bucketRegion(context.aws, bucket)
 }
 
 /** Passes an object to `consume`, and again if the connection breaks. */

@@ -13,8 +13,11 @@ function changed(cluster: object, user: object = {}) {
   return stringify(config)
 }
 
-test('the kubeconfig of RKE2 is built again as it was', () => {
-  expect(parse(formatKubeconfig(parseKubeconfig(stored)))).toEqual(parse(stored))
+const rebuilt = parse(stored)
+rebuilt.contexts[0].context.namespace = 'default'
+
+test('the kubeconfig of RKE2 is built again, with a namespace for runners that are pods', () => {
+  expect(parse(formatKubeconfig(parseKubeconfig(stored)))).toEqual(rebuilt)
 })
 
 test('fields that run programs, read files or redirect connections are dropped', () => {
@@ -22,7 +25,7 @@ test('fields that run programs, read files or redirect connections are dropped',
     { 'proxy-url': 'http://proxy.test', 'insecure-skip-tls-verify': true, 'certificate-authority': '/a' },
     { exec: { command: 'touch' }, 'auth-provider': { name: 'oidc' }, tokenFile: '/a', 'client-key': '/a' },
   )
-  expect(parse(formatKubeconfig(parseKubeconfig(text)))).toEqual(parse(stored))
+  expect(parse(formatKubeconfig(parseKubeconfig(text)))).toEqual(rebuilt)
 })
 
 test('a chain of certificates is kept, without text around it', () => {

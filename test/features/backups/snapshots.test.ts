@@ -27,7 +27,7 @@ test.each([
     'pass',
     /^the newest of 5 snapshots is 11 hours old; only on/,
   ],
-  ['in S3', [{ ...saved, s3: true, ageSeconds: 60 }], 'pass', /1 minute old; copies go to S3$/],
+  ['in S3', [{ ...saved, s3: true, ageSeconds: 60 }], 'pass', /1 minute old; no copy has reached S3 yet$/],
   [
     'on one server only',
     [
@@ -66,5 +66,35 @@ test('a server that does not answer', () => {
     status: 'fail',
     code: 'no-answer',
     detail: expect.stringMatching(/ pr-42-server-2$/),
+  })
+})
+
+const inS3 = { ...saved, s3: true, ageSeconds: HOUR }
+const arrived = (ageSeconds, name = 'earlier') => ({ arrived: { name, place: 's3://b/k', ageSeconds } })
+const failed = { failed: { error: 'bucket b does not exist', ageSeconds: HOUR } }
+
+test.each([
+  ['has arrived', [arrived(HOUR, saved.newest)], 'pass', /copy in S3 is 1 hour old: s3:\/\/b\/k$/],
+  ['has failed', [failed], 'fail: upload-failed', /on pr-42-server-1: bucket b does not exist$/],
+  ['has failed after a success', [{ ...arrived(12 * HOUR), ...failed }], 'fail: upload-failed', /not exist/],
+  ['has failed on one server', [failed, arrived(HOUR)], 'warn: upload-failed', /server-1/],
+  ['has failed with former settings', [{ ...failed, settingsAgeSeconds: 60 }], 'pass', /no copy .* yet$/],
+  ['was never tried', [{}], 'fail: copy-missing', /has not reached S3/],
+  ['is no longer tried', [arrived(60 * HOUR)], 'fail: copy-missing', /has not reached S3/],
+  ['can’t be looked up', [undefined], 'warn: copies-unknown', /not checked/],
+])('a copy that %s', (_, answers, outcome, detail) => {
+  const [status, code] = outcome.split(': ')
+  const servers = answers.map((_answer, at) => server(at + 1, inS3))
+  const copies = servers.map(({ node, answer: { snapshots: onDisk } }, at) => ({
+    node,
+    onDisk,
+    ...(answers[at]
+      ? { answer: { arrived: null, failed: null, settingsAgeSeconds: 90 * HOUR, ...answers[at] } }
+      : { reason: 'the API does not answer' }),
+  }))
+  expect(evaluateSnapshots(servers, copies)).toMatchObject({
+    status,
+    ...(code && { code }),
+    detail: expect.stringMatching(detail),
   })
 })

@@ -75,7 +75,7 @@ export const EXAMPLES = {
   'agent-labels': ['team=shop'],
   'agent-taints': ['team=shop:PreferNoSchedule'],
   'rke2-config': [{ debug: true }],
-  'rke2-server-config': [{ 'etcd-s3': true, 'etcd-s3-bucket': 'acme' }],
+  'rke2-server-config': [{ 'etcd-s3': true, 'etcd-s3-bucket': 'acme', 'etcd-s3-region': 'eu-west-1' }],
   'rke2-agent-config': [{ debug: true }],
   registries: ['{mirrors: {example.com: {}}}'],
   'audit-policy': ['{apiVersion: audit.k8s.io/v1, kind: Policy, rules: [{level: Metadata}]}'],

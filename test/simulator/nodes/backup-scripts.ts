@@ -52,6 +52,7 @@ function takeBackup(datastore: Datastore, { machine, bucket, now }: OnMachine) {
 
 /** The scripts that back a cluster up, and restore it. */
 export const backupScripts: Scripts = {
+  'snapshot-copies': () => ({ arrived: null, failed: null, settingsAgeSeconds: 0, end: true }),
   'install-backup'({ machine, settings }) {
     machine.disk.backup = JSON.parse(settings['BACKUP_CONFIG'] ?? '')
     return {}
