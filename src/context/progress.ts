@@ -2,6 +2,7 @@ import { type ApiAddress, parseKubeconfig, toBase64 } from '../decisions/state/k
 import { names } from '../decisions/state/names.ts'
 import { readSecret, replaceSecret } from '../platform/aws/parameters.ts'
 import { sourceFor } from '../platform/machines/find-machines.ts'
+import { advice } from '../runtime/advice.ts'
 import { messageOf, UserError } from '../runtime/errors.ts'
 import type { Log } from '../runtime/log.ts'
 import { creatingStep, step } from '../runtime/next-step.ts'
@@ -65,7 +66,7 @@ export async function readApiAddress(
     const message = `the kubeconfig in ${names.kubeconfig(reach.spec.clusterName)} was rejected: ${messageOf(error)}`
     throw new UserError(message, {
       code: 'kubeconfig-invalid',
-      hint: `RKE2 did not write this kubeconfig. Find out who changed the parameter (aws ssm get-parameter-history). To restore the kubeconfig from a server, run ${step('cluster')}.`,
+      hint: `RKE2 did not write this kubeconfig.${advice({ aws: ' Find out who changed the parameter (aws ssm get-parameter-history).', local: '' })} To restore the kubeconfig from a server, run ${step('cluster')}.`,
     })
   }
 }

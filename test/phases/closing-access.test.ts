@@ -162,7 +162,9 @@ test('removing one of security-group-ids fails until no machine has it', async (
 })
 
 test('a bucket that leaves rke2-config leaves the servers’ role with the upgrade that applies it', async () => {
-  const { ok, world } = await running(`${ONE} --rke2-server-config '{etcd-s3: true, etcd-s3-bucket: acme, etcd-s3-region: eu-west-1}'`)
+  const { ok, world } = await running(
+    `${ONE} --rke2-server-config '{etcd-s3: true, etcd-s3-bucket: acme, etcd-s3-region: eu-west-1}'`,
+  )
   const rights = () =>
     JSON.stringify([...world.roles.values()], (_, value) => (value instanceof Map ? [...value] : value))
   expect(rights()).toContain('s3:::acme')

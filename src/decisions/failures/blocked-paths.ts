@@ -103,6 +103,8 @@ function explain(
     }
   const firewalls = advice({
     aws: 'the machines’ own firewalls (ufw, firewalld, nftables), the security group and the network ACL',
+    own: 'the machines’ own firewalls (ufw, firewalld, nftables), and any firewall between them',
+    edge: 'the access rules of your tailnet, which must allow all ports between the machines, and their own firewalls (ufw, firewalld, nftables)',
     local: 'the firewall rules and routes that your scripts have set on the nodes',
   })
   return {

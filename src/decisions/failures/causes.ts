@@ -38,6 +38,7 @@ export const KNOWN_MESSAGES: readonly KnownMessage[] = [
     isFinal: true,
     change: {
       aws: 'increase volume-size, or free space below /var/lib/rancher',
+      own: 'free space below /var/lib/rancher, or enlarge that disk',
       local: 'free disk space on the runner before the cluster starts, or use fewer nodes',
     },
   },
@@ -118,6 +119,7 @@ export const KNOWN_MESSAGES: readonly KnownMessage[] = [
     cause: 'Cilium should encrypt pod traffic with WireGuard, which this kernel does not support',
     change: {
       aws: 'set wireguard: false, or use an image whose kernel has the wireguard module',
+      own: 'set wireguard: false, or install a kernel that has the wireguard module',
       local: 'set wireguard: false, because the nodes share the runner’s kernel',
     },
   },
@@ -141,16 +143,20 @@ export const KNOWN_MESSAGES: readonly KnownMessage[] = [
     pattern: /bootstrap data already found and encrypted with different token/,
     cause: 'the token changed, but the data on disk is encrypted with the old one',
     isFinal: true,
-    change:
-      'restore the old value of the token parameter: aws ssm get-parameter-history --with-decryption shows it',
+    change: {
+      aws: 'restore the old value of the token parameter: aws ssm get-parameter-history --with-decryption shows it',
+      local: 'undo the change to the token, or create the cluster again',
+    },
   },
   {
     pattern:
       /server-bootstrap.*(401|403)|failed to bootstrap cluster data: not authorized|server is not ready: .*not authorized/s,
     cause: 'the token is wrong',
     isFinal: true,
-    change:
-      'restore the value that the token parameter had when the first server started: aws ssm get-parameter-history --with-decryption shows it',
+    change: {
+      aws: 'restore the value that the token parameter had when the first server started: aws ssm get-parameter-history --with-decryption shows it',
+      local: 'undo the change to the token, or create the cluster again',
+    },
   },
   {
     pattern: /cred\/passwd newer than datastore/,
@@ -163,6 +169,7 @@ export const KNOWN_MESSAGES: readonly KnownMessage[] = [
     cause: 'the node has no token',
     change: {
       aws: 'check that the instance profile may read the token parameter of this cluster',
+      own: 'check that the machine’s IAM role may read the token parameter of this cluster',
       local: 'see the local cloud’s log, which the post step prints',
     },
   },
@@ -207,6 +214,7 @@ export const KNOWN_MESSAGES: readonly KnownMessage[] = [
     cause: 'the machine uses cgroup v1, which the kubelet rejects since Kubernetes 1.35',
     change: {
       aws: 'use a newer image, or restart the machine with systemd.unified_cgroup_hierarchy=1 on the kernel’s command line',
+      own: 'restart the machine with systemd.unified_cgroup_hierarchy=1 on the kernel’s command line, or use a newer system',
       local: 'use a runner with cgroup v2',
     },
   },
@@ -290,6 +298,7 @@ export const KNOWN_MESSAGES: readonly KnownMessage[] = [
     cause: 'the kernel does not support WireGuard',
     change: {
       aws: 'set wireguard: false, or use an image whose kernel supports it',
+      own: 'set wireguard: false, or install a kernel that supports it',
       local: 'set wireguard: false, because the nodes share the runner’s kernel',
     },
   },
@@ -305,6 +314,7 @@ export const KNOWN_MESSAGES: readonly KnownMessage[] = [
     cause: 'the machine has too little memory',
     change: {
       aws: 'choose a larger instance type, or set memory limits for the pods on it',
+      own: 'give the machine more memory, or set memory limits for the pods on it',
       local: 'use fewer nodes or a larger runner, or set memory limits for the pods',
     },
   },
@@ -313,6 +323,7 @@ export const KNOWN_MESSAGES: readonly KnownMessage[] = [
     cause: 'the kernel of the machine has crashed',
     change: {
       aws: 'read its console.log, and try another image',
+      own: 'read the machine’s console or journalctl -k -b -1, and try another kernel',
       local: 'see the kernel’s log, which the post step prints',
     },
   },
@@ -338,6 +349,7 @@ export const KNOWN_MESSAGES: readonly KnownMessage[] = [
     cause: 'the machine’s inotify limits are too low',
     change: {
       aws: 'raise fs.inotify.max_user_instances to 1024 in the image',
+      own: 'raise fs.inotify.max_user_instances to 1024 on the machine, in /etc/sysctl.d',
       local: 'raise fs.inotify.max_user_instances to 1024 on the runner',
     },
   },
@@ -356,6 +368,7 @@ export const KNOWN_MESSAGES: readonly KnownMessage[] = [
     cause: 'the node can’t download RKE2',
     change: {
       aws: 'check that rke2-version exists at artifact-url, and that the node can reach it: its route (in EC2, a NAT gateway), proxy, DNS, /etc/hosts and trusted certificates. The error of curl shows which one fails',
+      own: 'check that rke2-version exists at artifact-url, and that the node can reach it: its route, proxy, DNS, /etc/hosts and trusted certificates. The error of curl shows which one fails',
       local: 'see the local cloud’s log, which the post step prints',
     },
   },

@@ -111,7 +111,10 @@ export function formatKubeconfig(
     clusters: [{ name, cluster }, ...rest(before.clusters)],
     users: [{ name, user }, ...rest(before.users)],
     // Without a namespace, kubectl on a runner that is a pod takes that pod's (kubernetes/client-go, tools/clientcmd/merged_client_builder.go).
-    contexts: [{ name, context: { cluster: name, user: name, namespace: 'default' } }, ...rest(before.contexts)],
+    contexts: [
+      { name, context: { cluster: name, user: name, namespace: 'default' } },
+      ...rest(before.contexts),
+    ],
     'current-context': name,
   })
 }

@@ -13,6 +13,7 @@ import { type Given, inputValues, NOT_GIVEN, type Parsed, parseInputs } from '..
 import { main as runInProcess } from '../../runtime/main.ts'
 import { type SelectedCluster, selectCluster } from './job-cluster.ts'
 import { describeMisplacedInputs } from './misplaced-inputs.ts'
+import { withRerunAdvice } from './rerun-advice.ts'
 import { withLocalProfile } from './with-local-profile.ts'
 
 /** An action as a step of a GitHub job: it reads its own inputs, with the job's cluster for a missing name. */
@@ -21,7 +22,7 @@ export const asStep = (action: ActionDefinition, env: NodeJS.ProcessEnv = proces
   inputs: z.object({}),
   run: (_, io) =>
     runStep(action, io, env).catch((error: unknown) =>
-      annotateRefusal(error, inputValues(action.inputs, env), env),
+      annotateRefusal(withRerunAdvice(error, env), inputValues(action.inputs, env), env),
     ),
   ...(action.post && { post: endStep.bind(undefined, action.post) }),
 })

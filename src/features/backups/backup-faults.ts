@@ -32,8 +32,15 @@ export function backupFaults(settings: Partial<Settings>): InputError[] {
 }
 
 function isolationFaults(settings: Partial<Settings>, isOwn: boolean): InputError[] {
+  if (isOwn)
+    return [
+      {
+        input: 'machines',
+        message:
+          'a restore is isolated by default, which is only possible in EC2. On your own machines, restore with isolate: false, which starts the workloads',
+      },
+    ]
   const conflicts = {
-    machines: isOwn,
     agents: settings.agents,
     'node-groups': settings['node-groups']?.length,
     'create-vpc': settings['create-vpc'] === false,

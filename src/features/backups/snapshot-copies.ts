@@ -51,7 +51,9 @@ const RETRY = 'Then try again on a server: rke2 etcd-snapshot save'
 
 /** One recent copy is enough to restore the cluster, so a failure on another server is a warning. */
 export function evaluateCopies(servers: readonly ServerCopies[]): Verdict {
-  const known = servers.flatMap((one) => ('answer' in one ? { name: one.node.name, onDisk: one.onDisk, ...one.answer } : []))
+  const known = servers.flatMap((one) =>
+    'answer' in one ? { name: one.node.name, onDisk: one.onDisk, ...one.answer } : [],
+  )
   const failures = known.flatMap(({ name, failed, settingsAgeSeconds }) =>
     failed && failed.ageSeconds < settingsAgeSeconds ? { name, error: redactSecrets(failed.error) } : [],
   )
@@ -75,7 +77,8 @@ export function evaluateCopies(servers: readonly ServerCopies[]): Verdict {
       'When the API answers, this lists them: kubectl get etcdsnapshotfiles',
     )
   const overdue = known.find(
-    ({ onDisk, settingsAgeSeconds }) => onDisk.ageSeconds > UPLOAD_SECONDS && onDisk.ageSeconds < settingsAgeSeconds,
+    ({ onDisk, settingsAgeSeconds }) =>
+      onDisk.ageSeconds > UPLOAD_SECONDS && onDisk.ageSeconds < settingsAgeSeconds,
   )
   if (overdue)
     return fail(
@@ -83,8 +86,12 @@ export function evaluateCopies(servers: readonly ServerCopies[]): Verdict {
       `${overdue.onDisk.newest} on ${overdue.name} has not reached S3, and neither has another recent snapshot`,
       `RKE2 uploads nothing while the Secret in etcd-s3-config-secret is missing. For other causes, run journalctl -u rke2-server | grep S3 there. ${RETRY}`,
     )
-  return pass('no copy has reached S3 yet', { untested: ['no upload to S3 was due yet, so none has been tested'] })
+  return pass('no copy has reached S3 yet', {
+    untested: ['no upload to S3 was due yet, so none has been tested'],
+  })
 }
 
-const isRecent = (copy: { name: string; ageSeconds: number }, { newest, schedule }: ServerProbe['snapshots']) =>
-  copy.name === newest || copy.ageSeconds <= (longestGapSeconds(schedule) ?? 0) + LATE_SECONDS
+const isRecent = (
+  copy: { name: string; ageSeconds: number },
+  { newest, schedule }: ServerProbe['snapshots'],
+) => copy.name === newest || copy.ageSeconds <= (longestGapSeconds(schedule) ?? 0) + LATE_SECONDS

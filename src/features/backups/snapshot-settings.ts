@@ -57,16 +57,25 @@ function writtenFaults(settings: S3Settings): Fault[] {
   const destination = ['etcd-s3-bucket', 'etcd-s3-config-secret'].find((key) => settings[key])
   return compact<Fault>([
     destination && !settings['etcd-s3'] && [destination, 'has no effect without etcd-s3: true. Add that'],
-    bucket?.includes('/') && ['etcd-s3-bucket', 'must be only the bucket’s name. Put a path into etcd-s3-folder'],
+    bucket?.includes('/') && [
+      'etcd-s3-bucket',
+      'must be only the bucket’s name. Put a path into etcd-s3-folder',
+    ],
     endpoint &&
       /\/./.test(endpoint) && [
         'etcd-s3-endpoint',
         `must be a host, without a scheme or a path: ${endpoint.replace(/^\w+:\/\//, '').replace(/\/.*/, '')}${endpoint.startsWith('http:') ? '. For HTTP, add etcd-s3-insecure: true' : ''}`,
       ],
-    folder?.startsWith('/') && ['etcd-s3-folder', 'must not begin with a slash, which would become part of each key'],
+    folder?.startsWith('/') && [
+      'etcd-s3-folder',
+      'must not begin with a slash, which would become part of each key',
+    ],
     proxy &&
       proxy !== 'none' &&
-      !proxy.includes('://') && ['etcd-s3-proxy', 'must be a URL with a scheme, such as http://proxy:3128, or none'],
+      !proxy.includes('://') && [
+        'etcd-s3-proxy',
+        'must be a URL with a scheme, such as http://proxy:3128, or none',
+      ],
   ])
 }
 
@@ -78,10 +87,17 @@ async function findBucketFaults(context: Context, settings: S3Settings): Promise
     const region = await findBucketRegion({ ...context, optionalSeconds: 0 }, bucket)
     if (region === (given ?? DEFAULT_REGION)) return []
     const used = given ?? `${DEFAULT_REGION} by default`
-    return [['etcd-s3-region', `is ${used}, but the bucket ${bucket} is in ${region}. Set etcd-s3-region: ${region}`]]
+    return [
+      [
+        'etcd-s3-region',
+        `is ${used}, but the bucket ${bucket} is in ${region}. Set etcd-s3-region: ${region}`,
+      ],
+    ]
   } catch (error) {
     if (awsCode(error) === 'NoSuchBucket')
-      return [['etcd-s3-bucket', `is ${bucket}, which does not exist. Create that bucket, or correct the name`]]
+      return [
+        ['etcd-s3-bucket', `is ${bucket}, which does not exist. Create that bucket, or correct the name`],
+      ]
     if (!canFallBack(error, context.signal)) throw error
     context.log.info(`could not check the bucket ${bucket}: ${firstLineOf(error)}`)
     return []

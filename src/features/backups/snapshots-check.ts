@@ -57,7 +57,10 @@ export const snapshots: Check = {
 
 type Snapshots = ServerProbe['snapshots'] & { readonly name: string }
 
-export function evaluateSnapshots(servers: readonly NodeAnswer<ServerProbe>[], copies: readonly ServerCopies[] = []): Verdict {
+export function evaluateSnapshots(
+  servers: readonly NodeAnswer<ServerProbe>[],
+  copies: readonly ServerCopies[] = [],
+): Verdict {
   const incomplete = noAnswer(servers)
   if (incomplete) return incomplete
   const found = answers(servers).map(({ node: { name }, answer }) => ({ name, ...answer.snapshots }))

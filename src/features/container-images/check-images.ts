@@ -3,6 +3,7 @@ import { parseS3Url } from '../../decisions/values/s3-url.ts'
 import { ignoreErrors } from '../../platform/aws/errors.ts'
 import { listObjects } from '../../platform/aws/s3.ts'
 import { sourceFor } from '../../platform/machines/find-machines.ts'
+import { advice } from '../../runtime/advice.ts'
 import { allOf } from '../../runtime/all-of.ts'
 import { distinct } from '../../runtime/distinct.ts'
 import { throwAll, UserError } from '../../runtime/errors.ts'
@@ -72,7 +73,7 @@ export const assertRunnable = (mismatches: readonly PlatformMismatch[]): void =>
         ({ text, lacking }) =>
           new UserError(`images: ${text}`, {
             code: 'image-architecture-mismatch',
-            hint: `Build it with --platform ${lacking.join()}, or choose instance types that match the image’s architecture.`,
+            hint: `Build it with --platform ${lacking.join()}, ${advice({ aws: 'or choose instance types that match', own: 'or use machines that match', local: 'or use a runner that matches' })} the image’s architecture.`,
           }),
       ),
   )

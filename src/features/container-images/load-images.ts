@@ -114,6 +114,7 @@ const EXPLANATIONS = {
     'the disk is too full',
     advice({
       aws: `Free space on the node, or create machines with a larger volume-size. Then ${again()}.`,
+      own: `Free space on the node, then ${again()}.`,
       local: 'Free disk space on the runner before the cluster starts, or use a smaller image.',
     }),
   ],

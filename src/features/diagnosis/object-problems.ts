@@ -94,6 +94,7 @@ const addressAdvice = ({ className }: Service) =>
     ? `Remove spec.loadBalancerClass, or check the controller for ${className}.`
     : advice({
         aws: `On AWS, type: LoadBalancer needs a cluster that was created with ${settingOf('cloud-provider', 'aws')}. Otherwise set spec.type to ClusterIP or NodePort.`,
+        own: 'On your own machines, type: LoadBalancer needs a controller, such as Cilium with a CiliumLoadBalancerIPPool. Otherwise set spec.type to ClusterIP or NodePort.',
         local:
           'If it asks for a certain address, as with spec.loadBalancerIP, remove that. Otherwise set spec.type to ClusterIP or NodePort.',
       })

@@ -73,6 +73,7 @@ export const awaitHealthyTarget = (
     withinSeconds: 2 * TARGETS_HEALTHY_SECONDS[1],
     next: onAws(
       `Check that ${server.name} listens on these ports, and that its security group allows traffic from the load balancer. Then run ${thisStep()} again.`,
+      `Check that ${server.name} listens on these ports, and that its firewall allows traffic from both load balancers. Then run ${thisStep()} again.`,
     ),
     probe: async () => {
       const own = allTargets(await balancer.readState(context)).filter(

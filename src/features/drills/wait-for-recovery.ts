@@ -50,9 +50,12 @@ export const waitForPowerOff = (context: CheckContext, victims: readonly Cluster
     withinSeconds: STOP_SECONDS,
     next: '',
     timeoutError: (missing) =>
-      new PowerError(`EC2 has not stopped ${namesOf(victims)} within ${STOP_SECONDS} s: ${missing}`, {
+      new PowerError(`${namesOf(victims)} did not stop within ${STOP_SECONDS} s: ${missing}`, {
         code: 'timeout',
-        hint: `Check these instances in EC2: ${victims.map(({ instanceId }) => instanceId).join(', ')}.`,
+        hint: onAws(
+          `Check these instances in EC2: ${victims.map(({ instanceId }) => instanceId).join(', ')}.`,
+          '',
+        ),
       }),
     probe: async (): Promise<Probe<true>> => {
       const { servers, agents } = await context.nodes()
@@ -198,7 +201,10 @@ const stillStopped = ({ region }: CheckContext, { name, instanceId }: ClusterNod
     hint: compact([
       hintOf(cause),
       `To start ${name}, run ${step('verify-ha')}.`,
-      onAws(`Or start it by hand: aws ec2 start-instances --region ${region} --instance-ids ${instanceId}`),
+      onAws(
+        `Or start it by hand: aws ec2 start-instances --region ${region} --instance-ids ${instanceId}`,
+        '',
+      ),
     ]).join(' '),
     cause,
   })

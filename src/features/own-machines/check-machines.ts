@@ -26,7 +26,8 @@ export async function checkMachines(
 ): Promise<Site> {
   const inspected = await inspectSite(context, machines, chosenVersion, nodeAnswersOf)
   // The version is in the tags of the nodes, unless all of them have registered again.
-  const installed = inspected.machines.find(({ role, facts }) => role === 'server' && facts.node)?.facts.node?.version
+  const installed = inspected.machines.find(({ role, facts }) => role === 'server' && facts.node)?.facts.node
+    ?.version
   const hasNodes = allNodes(await context.nodes()).length > 0
   const site = { ...inspected, rke2Version: (!hasNodes && installed) || chosenVersion }
   throwAll(refusalOf(site, machines, 'Nothing was installed.'))
@@ -83,7 +84,9 @@ async function inspectSite(
 function refusalOf(site: Site, machines: readonly RegisteredMachine[], outcome: string): UserError[] {
   const faults = machineFaults(site)
   if (!faults.length) return []
-  const forSmall = smallMachinesRefused(site).length ? ' To use small machines anyway, set small-machines: warn.' : ''
+  const forSmall = smallMachinesRefused(site).length
+    ? ' To use small machines anyway, set small-machines: warn.'
+    : ''
   const hint = `${outcome}${forSmall}${markAdvice(site.machines, machines)}`
   return [new UserError(faults.join('\n'), { code: 'machines-unsuitable', hint })]
 }

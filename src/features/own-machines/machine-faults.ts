@@ -23,7 +23,8 @@ import {
 import { invalidHostname, oldSystem, sameHostname, wrongClock } from './system-checks.ts'
 
 /** A node whose disk has filled up since it has joined must not keep a run from repairing or upgrading the cluster. */
-const refusesSize = ({ facts }: CheckedMachine, { spec }: Site) => spec.smallMachines === 'refuse' && !facts.node
+const refusesSize = ({ facts }: CheckedMachine, { spec }: Site) =>
+  spec.smallMachines === 'refuse' && !facts.node
 
 export const smallMachinesRefused: SiteCheck = (site) =>
   smallMachines({ ...site, machines: site.machines.filter((machine) => refusesSize(machine, site)) })

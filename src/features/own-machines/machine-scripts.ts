@@ -43,7 +43,14 @@ const listPorts = (ports: readonly NeededPort[]) =>
 /** Describes a machine and changes nothing. */
 export const checkMachine = (
   role: MachineRole,
-  { network = '', knownAddresses = [], ranges = [], ports = [], newPorts = [], floating = '' }: NetworkPlan = {},
+  {
+    network = '',
+    knownAddresses = [],
+    ranges = [],
+    ports = [],
+    newPorts = [],
+    floating = '',
+  }: NetworkPlan = {},
 ) =>
   defineScript({
     name: 'check-machine',

@@ -43,7 +43,11 @@ export function neededPorts(role: MachineRole, cluster: Cluster): NeededPort[] {
 }
 
 /** The ports that new settings add on a machine with RKE2. @param formers the settings that it may have so far */
-export function addedPorts(role: MachineRole, cluster: Cluster, formers: readonly ClusterSpec[]): NeededPort[] {
+export function addedPorts(
+  role: MachineRole,
+  cluster: Cluster,
+  formers: readonly ClusterSpec[],
+): NeededPort[] {
   const used = formers.flatMap((spec) => neededPorts(role, { ...cluster, spec }))
   return neededPorts(role, cluster).filter(
     ({ protocol, port }) => !used.some((one) => one.protocol === protocol && one.port === port),

@@ -18,6 +18,7 @@ import { tagHybridNode } from '../../platform/aws/hybrid-nodes.ts'
 import { ec2Machines } from '../../platform/machines/ec2.ts'
 import { answersOf } from '../../platform/nodes/node-failure.ts'
 import { fetchRke2 } from '../../platform/nodes/scripts.ts'
+import { useSiteAdvice } from '../../runtime/advice.ts'
 import { UserError } from '../../runtime/errors.ts'
 import { nodesAre } from '../../runtime/events.ts'
 import { pluralize } from '../../runtime/pluralize.ts'
@@ -71,6 +72,8 @@ export const ownLifecycle: MachineLifecycle = {
  */
 async function provision(context: Context): Promise<void> {
   const { aws, spec, log } = context
+  // A new cluster has no nodes yet that would tell.
+  useSiteAdvice(spec.mesh === 'none' ? 'own' : 'edge')
   const [instances, existing] = await Promise.all([
     ec2Machines.find(aws, spec.clusterName),
     context.nodes(),

@@ -33,7 +33,10 @@ export const wantedMachines = ({ servers, agents, balancer }: ClusterSpec): Reco
 const indexOf = ({ tags }: RegisteredMachine) => Number(tags[tagKeys.index] ?? Number.MAX_SAFE_INTEGER)
 
 /** Chooses online machines for each role: first those that are already in the cluster, then the others by hostname. */
-export const chooseMachines = (registered: readonly RegisteredMachine[], spec: ClusterSpec): RegisteredMachine[] =>
+export const chooseMachines = (
+  registered: readonly RegisteredMachine[],
+  spec: ClusterSpec,
+): RegisteredMachine[] =>
   MACHINE_ROLES.flatMap((role) =>
     registered
       .filter((machine) => machine.online && machine.role === role)

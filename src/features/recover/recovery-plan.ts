@@ -1,8 +1,8 @@
 import * as z from 'zod'
 import { giveUpAdvice } from '../../decisions/failures/last-resort.ts'
-import { runningButOfflineAdvice } from '../../decisions/failures/machine-advice.ts'
 import { type ClusterNode, nodeOfMember } from '../../decisions/state/nodes.ts'
 import { quorumOf, votersOf } from '../../decisions/state/quorum.ts'
+import { startAdvice } from '../../platform/machines/start-advice.ts'
 import { settingOf, step, thisStep } from '../../runtime/next-step.ts'
 
 const etcdMember = z.object({
@@ -153,7 +153,7 @@ const restorableQuorumRefusal = (
 ): RecoveryRefusal => ({
   error: `nothing is reset, because the quorum can be restored with all data. It requires ${quorumOf(voters).needed} of ${voters} servers, and ${left.toSorted().join('; ')}`,
   hint: [
-    ...startAdvice(survey),
+    ...adviseStart(survey),
     `etcd recovers by itself once these servers are running and can reach each other. If it doesn’t, run ${step('verify-ha')} to find out why.`,
     ...giveUpAdvice(uninspectedServers(survey)),
   ].join(' '),
@@ -173,7 +173,7 @@ function unknownDataRefusal(
   return {
     error: `nothing is reset, because it is unknown which server has the newest data: ${doubts.join('; ')}`,
     hint: [
-      ...startAdvice(survey),
+      ...adviseStart(survey),
       `Run ${thisStep()} again when every server that still exists can be read.`,
       // Without a source, these machines have the last data.
       ...(voters.length ? giveUpAdvice(uninspectedServers(survey)) : [restoreHint()]),
@@ -181,13 +181,9 @@ function unknownDataRefusal(
   }
 }
 
-function startAdvice({ unseen }: RecoveryInspection): string[] {
+function adviseStart({ unseen }: RecoveryInspection): string[] {
   const off = unseen.map(({ node }) => node).filter(({ state }) => state.startsWith('stop'))
-  const ids = off.flatMap(({ instanceId }) => (instanceId.startsWith('i-') ? instanceId : []))
-  const command = ids.length ? ` (aws ec2 start-instances --instance-ids ${ids.join(' ')})` : ''
-  if (!off.length) return []
-  const start = `Start ${off.map(({ name }) => name).join(', ')}${command}.`
-  return ids.length ? [start] : [start, runningButOfflineAdvice()]
+  return off.length ? [startAdvice(off)] : []
 }
 
 const restoreHint = () =>

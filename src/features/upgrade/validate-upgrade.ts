@@ -10,13 +10,13 @@ import { type ConfigChange, changeText } from '../../decisions/node-config/confi
 import { dropsNginx, keepsIngress, needsNginxArchive } from '../../decisions/rke2/ingress-controllers.ts'
 import { mergeSettings, serverInput } from '../../decisions/rke2/rke2-settings.ts'
 import type { Role } from '../../decisions/state/nodes.ts'
+import { lifecycleFor } from '../../phases/machine-lifecycle.ts'
 import { sourceFor } from '../../platform/machines/find-machines.ts'
 import { answersOf } from '../../platform/nodes/node-failure.ts'
 import { throwAll, UserError } from '../../runtime/errors.ts'
 import { firstLines, formatNames, groupLines } from '../../runtime/name-ranges.ts'
-import { lifecycleFor } from '../../phases/machine-lifecycle.ts'
-import { systemFaults } from '../own-machines/system-checks.ts'
 import { assertSnapshotsCanArrive } from '../backups/snapshot-settings.ts'
+import { systemFaults } from '../own-machines/system-checks.ts'
 import { FIXED_KEYS, fixedSettingFaults } from './fixed-settings.ts'
 import type { RunningNode, UpgradePlan } from './upgrade-plan.ts'
 import { chartSettings, checkSettings, checkSpace, checkSystem } from './upgrade-scripts.ts'
@@ -133,7 +133,9 @@ async function findOldSystems({ runner }: Context, { running, version }: Proposa
   const nodes = behind.map(({ node }) => node)
   const outcomes = nodes.length ? await runner.run(checkSystem(), nodes) : []
   const remarks = outcomes.flatMap((one, at) =>
-    one.ok ? systemFaults(one.answer, version, behind[at]?.version).map((what) => ({ name: one.node.name, what })) : [],
+    one.ok
+      ? systemFaults(one.answer, version, behind[at]?.version).map((what) => ({ name: one.node.name, what }))
+      : [],
   )
   return firstLines(groupLines(remarks))
 }

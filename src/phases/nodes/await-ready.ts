@@ -1,5 +1,6 @@
 import type { Context } from '../../context/context.ts'
 import { awaitWithinTimeout } from '../../context/retry-until-visible.ts'
+import { runningButOfflineAdvice } from '../../decisions/failures/machine-advice.ts'
 import {
   type ClusterNode,
   type ClusterNodes,
@@ -35,6 +36,7 @@ export async function awaitReady(
     what: `SSM agents of ${pluralize(nodes.length, 'machine')}`,
     next: onAws(
       `${describeBaked(images)}Likely causes: an agent that has stopped, no route to the SSM endpoints (subnet-ids: route table, network ACL, endpoint policy), no SSM agent in the image (image), or a role without the permissions of the agent (instance-profile, permissions-boundary). The console output shows the cause: aws ec2 get-console-output --instance-id ID. If a machine has been a node, reboot it, because its disk may have the only copy of some data. If it never joined, the next run replaces a machine that you terminate.`,
+      `Start the machine. ${runningButOfflineAdvice()}`,
     ),
     probe: async () => {
       const online = await onlineInstances(aws.ssm, idsOf(nodes))
@@ -69,7 +71,10 @@ export function settledNodes(context: Context, roles: readonly Role[]): Promise<
     ...context,
     what: 'all machines',
     withinSeconds: CONSISTENCY_SECONDS,
-    next: onAws('Check the instances in the EC2 console.'),
+    next: onAws(
+      'Check the instances in the EC2 console.',
+      'Check the managed nodes in the console of Systems Manager.',
+    ),
     probe: async (secondsLeft) => {
       const nodes = await context.nodes()
       // A run that knows the cluster's settings has the numbers. Otherwise prefer the tags: a later step often doesn't repeat these inputs.

@@ -1,6 +1,7 @@
 import { type ClusterNode, isOwnMachine } from '../../decisions/state/nodes.ts'
 import { ownMachines } from '../../features/own-machines/own-machines.ts'
 import { findPair } from '../../features/own-machines/pair.ts'
+import { useSiteAdvice } from '../../runtime/advice.ts'
 import type { AwsClients } from '../aws/clients.ts'
 import { findOwnMachines } from '../aws/hybrid-nodes.ts'
 import type { Balancer } from '../balancer/balancer.ts'
@@ -11,7 +12,16 @@ import type { MachineSource } from './machine-source.ts'
 /** All machines of a cluster, which are either all in EC2 or all the user's own. */
 export async function findMachines(aws: AwsClients, cluster: string): Promise<ClusterNode[]> {
   const instances = await ec2Machines.find(aws, cluster)
-  return instances.length ? instances : ownMachines.find(aws, cluster)
+  const machines = instances.length ? instances : await ownMachines.find(aws, cluster)
+  adviseFor(machines)
+  return machines
+}
+
+/** From now on messages give advice for these machines. */
+export function adviseFor([first]: readonly ClusterNode[]): void {
+  if (!first) return
+  const ownSite = first.mesh ? 'edge' : 'own'
+  useSiteAdvice(isOwnMachine(first) ? ownSite : 'aws')
 }
 
 export const sourceOf = (node: Pick<ClusterNode, 'instanceId'>): MachineSource =>

@@ -4,6 +4,7 @@ import { UserError } from '../../runtime/errors.ts'
 import type { AwsClients } from '../aws/clients.ts'
 import { findManagedMachines, type OwnMachine } from '../aws/hybrid-nodes.ts'
 import { instancesById, instancesWithTags, type TaggedInstance } from '../aws/instances.ts'
+import { adviseFor } from './find-machines.ts'
 import type { MachineSelection } from './selection.ts'
 
 /** The selected machines, with their names in AWS. Their roles are unknown until the machines are queried. */
@@ -23,6 +24,7 @@ export async function findSelected(aws: AwsClients, { ids, tags }: MachineSelect
         : `no machine in ${aws.region} has the tag ${tags.join(' and ')}`,
       { code: 'no-machines', hint: 'Check the input, aws-region, and the account of your credentials.' },
     )
+  adviseFor(found)
   return found
 }
 

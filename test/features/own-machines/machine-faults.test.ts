@@ -72,7 +72,9 @@ test('a node keeps its version, unless it is a server in a restore', () => {
   const restore = { spec: { ...spec, restoreFrom: 's3://b/f' }, rke2Version: 'v1.36.6+rke2r1' }
   expect(faults({ cgroupV1: true, node })).toEqual([])
   expect(machineFaults({ ...restore, machines: machines('agent') })).toEqual([])
-  expect(machineFaults({ ...restore, machines: machines('server') })).toEqual([expect.stringContaining('cgroup v1')])
+  expect(machineFaults({ ...restore, machines: machines('server') })).toEqual([
+    expect.stringContaining('cgroup v1'),
+  ])
 })
 
 test('a disk that has filled up is a fault only on a new machine', () => {

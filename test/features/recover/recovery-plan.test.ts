@@ -103,7 +103,7 @@ const listening = server(1, 9, { members: [...members(1, 2), member(3, { listens
 
 test.each([
   [[...two, server(5, 9)], {}, /can be restored.*3 of 5.*find out why\.$/],
-  [two, off(5), /can be restored.*start-instances --instance-ids i-5/],
+  [two, off(5), /can be restored.*Start s5: run the root action/],
   [two, off(5, { instanceId: 'mi-5' }), /can be restored.*Start s5\..*deregister.*s5 is mi-5/],
   [two, { untagged: [{ id: 'i-9', address: '10.0.0.1' }] }, /can be restored.*i-9 has the address of s1/],
   [[listening], {}, /can be restored.*s3 still responds/],

@@ -106,6 +106,7 @@ function remedyFor(unhealthy: readonly TargetHealth[]): string {
     local:
       'Check that the API server responds on port 6443 and accepts TLS 1.2, and that the server’s firewall allows that port.',
     aws: 'Check that the API server responds on port 6443 and accepts TLS 1.2, and that the servers’ security group allows 6443 from the load balancer’s security group. Clusters created with health-check: classic are checked without TLS.',
+    own: 'Check that the API server responds on port 6443, and that the servers’ firewalls allow that port from both load balancers.',
   })
 }
 

@@ -1,3 +1,4 @@
+import { onlyInEc2 } from '../../../runtime/advice.ts'
 import { groupedEvidence, groupLines, groupRemarks, type Remark } from '../../../runtime/name-ranges.ts'
 import type { NodeProbe } from './probes/node-script.ts'
 import { answers, type NodeAnswer } from './probes/query-nodes.ts'
@@ -40,10 +41,12 @@ export function evaluateClock(
   const skewed = wrongServers.length ? wrongServers : wrong(ofAgents)
   const detail = groupLines(skewed.map(toRemark)).slice(0, SHOWN).join('; ')
   if (wrongServers.some(({ ms }) => Math.abs(ms ?? 0) > TOKEN_LIMIT_MS))
-    return fail('tokens-rejected', `${detail}; API servers reject each other’s tokens`, REMEDY, { evidence })
+    return fail('tokens-rejected', `${detail}; API servers reject each other’s tokens`, remedy(), {
+      evidence,
+    })
   const incomplete = noAnswer([...servers, ...agents]) ?? notCompared(all, evidence)
   if (incomplete) return incomplete
-  if (skewed.length) return warn('clock-skew', detail, REMEDY, { evidence })
+  if (skewed.length) return warn('clock-skew', detail, remedy(), { evidence })
   const largest = Math.max(...ofServers.map(({ ms }) => Math.abs(ms ?? 0)))
   return pass('all node clocks agree to within a second', {
     evidence,
@@ -64,8 +67,8 @@ function notCompared(all: readonly Offset[], evidence: readonly string[]): Verdi
 }
 
 const SHOWN = 4
-const REMEDY =
-  'Run timedatectl set-ntp true on these nodes. timedatectl then shows whether the clock is synchronized. AWS has a time server at 169.254.169.123, which needs no open port.'
+const remedy = () =>
+  `Run timedatectl set-ntp true on these nodes. timedatectl then shows whether the clock is synchronized.${onlyInEc2(' AWS has a time server at 169.254.169.123, which needs no open port.')}`
 
 interface Offset {
   readonly name: string

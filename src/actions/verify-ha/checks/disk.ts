@@ -99,6 +99,7 @@ export const makeSpace = () =>
 const fasterDisk = () =>
   advice({
     aws: 'Give the servers faster disks, such as gp3 with more IOPS, and move other work away from them. iostat -x 5 shows the disk’s load.',
+    own: 'Give the servers faster disks, such as SSDs, and move other work away from them. iostat -x 5 shows the disk’s load.',
     local: 'All nodes share the runner’s disk. Use fewer nodes, or a larger runner.',
   })
 const NEARER_SERVERS = 'Place the servers in one region, because etcd’s elections require low latency.'

@@ -2,6 +2,7 @@ import * as z from 'zod'
 import type { ClusterNode } from '../../../decisions/state/nodes.ts'
 import { startAdvice } from '../../../platform/machines/start-advice.ts'
 import { defineScript } from '../../../platform/nodes/define-script.ts'
+import { onlyInEc2 } from '../../../runtime/advice.ts'
 import { formatNames, groupedEvidence } from '../../../runtime/name-ranges.ts'
 import { step } from '../../../runtime/next-step.ts'
 import { isOrAre, pluralize } from '../../../runtime/pluralize.ts'
@@ -93,7 +94,7 @@ function evaluateMachines(
       names: busy.map(({ node }) => node.name),
       what: 'overloaded and slow to respond',
       remedy: (names: string) =>
-        `Use top to see what is keeping ${names} busy, or use larger machines. EC2 charges extra for busy T instances, or throttles them in standard credit mode. Then run ${step('verify-ha')} again. Slow responses don’t mean that etcd or RKE2 is broken.`,
+        `Use top to see what is keeping ${names} busy, or use larger machines.${onlyInEc2(' EC2 charges extra for busy T instances, or throttles them in standard credit mode.')} Then run ${step('verify-ha')} again. Slow responses don’t mean that etcd or RKE2 is broken.`,
     },
     {
       names: silent.map(({ name }) => name),

@@ -1,7 +1,9 @@
 import { leftoverNodesAdvice, showsEveryMachine } from '../../../decisions/failures/last-resort.ts'
+import { registerAgainAdvice } from '../../../decisions/failures/machine-advice.ts'
 import { type ExpectedNodes, expectedNodes } from '../../../decisions/settings/labels-and-taints.ts'
 import type { ClusterNode, ClusterNodes, MachineCounts } from '../../../decisions/state/nodes.ts'
 import { RESPELLED_REMEDY, sortOutRounded } from '../../../migrations/rounded-labels.ts'
+import { advice } from '../../../runtime/advice.ts'
 import { distinct } from '../../../runtime/distinct.ts'
 import {
   firstLines,
@@ -132,7 +134,11 @@ const REMEDIES = {
   select: () => 'Select the machines of all nodes, so that they can be checked.',
   removeLeftovers: leftoverNodesAdvice,
   findMachine: () =>
-    'Find out where this node runs, because AWS does not list its machine in this cluster. If you removed the machine’s tags, restore them.',
+    advice({
+      aws: 'Find out where this node runs, because AWS does not list its machine in this cluster. If you removed the machine’s tags, restore them.',
+      own: `Find out where this node runs, because its machine is not registered for this cluster. ${registerAgainAdvice()}`,
+      local: 'Find out what has created this Node, because it is none of the sandboxes of this cluster.',
+    }),
   registerServer: () => `If its Node was deleted, run ${step('join-servers')}. ${NEVER_JOINED}`,
   registerAgent: () => `If its Node was deleted, run ${step('join-agents')}. ${NEVER_JOINED}`,
   readJournal: () => `If the Node of an agent was deleted, restart rke2-agent there. ${NEVER_JOINED}`,

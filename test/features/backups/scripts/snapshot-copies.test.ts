@@ -7,8 +7,16 @@ const DIRECTORY = '/var/lib/snapshots'
 
 /** As k3s-io/k3s writes it, in pkg/etcd/snapshot/types.go. */
 const record = (day, { error = '', isInS3 = true, snapshotName = `snapshot-${day}` } = {}) => ({
-  spec: { snapshotName, location: error ? '' : `s3://b/${snapshotName}`, ...(isInS3 && { s3: { bucket: 'b' } }) },
-  status: { creationTime: `2020-01-0${day}T00:00:00Z`, readyToUse: !error, ...(error && { error: { message: error } }) },
+  spec: {
+    snapshotName,
+    location: error ? '' : `s3://b/${snapshotName}`,
+    ...(isInS3 && { s3: { bucket: 'b' } }),
+  },
+  status: {
+    creationTime: `2020-01-0${day}T00:00:00Z`,
+    readyToUse: !error,
+    ...(error && { error: { message: error } }),
+  },
 })
 
 test.each([
@@ -25,7 +33,9 @@ test.each([
     { arrived: { place: 's3://b/snapshot-2' }, failed: null },
   ],
 ])('the uploads of a server if %s', (_, items, expected) => {
-  const { run, disk, writeState } = createServingMachine([6443], { serve: 'echo 200 "$(cat "$FAKE/records")"' })
+  const { run, disk, writeState } = createServingMachine([6443], {
+    serve: 'echo 200 "$(cat "$FAKE/records")"',
+  })
   writeState('records', JSON.stringify({ items }))
   for (const directory of [DIRECTORY, '/etc/rancher/rke2']) mkdirSync(disk(directory), { recursive: true })
   for (const file of [`${DIRECTORY}/snapshot-1`, `${DIRECTORY}/snapshot-2`, '/etc/rancher/rke2/config.yaml'])

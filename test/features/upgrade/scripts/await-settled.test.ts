@@ -181,7 +181,11 @@ test('a server that is not upgraded yet does not wait for its own, older chart',
 })
 
 test.each([
-  ['after the last server', {}, [expect.objectContaining({ runs: 3, reason: expect.stringContaining('do not match') })]],
+  [
+    'after the last server',
+    {},
+    [expect.objectContaining({ runs: 3, reason: expect.stringContaining('do not match') })],
+  ],
   ['while an old server may refuse it', { ...mixed, secrets: '2 rke2-cilium pending-upgrade,' }, undefined],
 ])('the failures of a chart %s', (_, state, crashes) => {
   const { run } = apiWith({ ...calm, ...failingJob(2), ...state })

@@ -18,5 +18,7 @@ export function carrierOf({ wireguard, ipsec, routing, tunnelPort }: PodNetwork)
 export const firewalls = (): string =>
   advice({
     aws: 'their security groups, network ACLs and own firewalls (nft list ruleset)',
+    own: 'their own firewalls (nft list ruleset), and any firewall between them',
+    edge: 'the access rules of their tailnet, and their own firewalls (nft list ruleset)',
     local: 'their own firewalls (nft list ruleset)',
   })

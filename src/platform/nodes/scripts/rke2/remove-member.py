@@ -47,7 +47,7 @@ def remove_through_node() -> bool:
 # EC2 may show a new machine late, and a running member must not be removed.
 if is_running():
     node.fail(
-        f'etcd member {NODE_NAME} was not removed because it still responds at {ADDRESS}, although EC2 shows no machine of this cluster there'
+        f'etcd member {NODE_NAME} was not removed because it still responds at {ADDRESS}, although no machine of this cluster has that address'
     )
 if remove_through_node():
     node.answer({'by': 'node'})
