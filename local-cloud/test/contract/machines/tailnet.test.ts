@@ -31,6 +31,7 @@ beforeAll(async () => {
   )
   await Promise.all([CONTROL, ...NODES].map((machine) => site.call('create', machine)))
   ;[server, key] = (await site.run(CONTROL.instanceId, headscale)).stdout.trim().split(' ')
+  if (!server) throw new Error('Headscale did not start. Run npm run build:tailscale')
 })
 afterAll(() => site?.close())
 

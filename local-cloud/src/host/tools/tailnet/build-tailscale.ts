@@ -14,7 +14,9 @@ const PACKAGES = [
   'github.com/juanfont/headscale/cmd/headscale',
 ]
 
+// Without the go line, Go reads the go.mod of every version that any dependency has ever named (go.dev/ref/mod#graph-pruning).
 const MODULE = `module tailnet-programs
+go 1.26.6
 tool (
 ${PACKAGES.map((name) => `\t${name}`).join('\n')}
 )
