@@ -36,7 +36,7 @@ export async function assertSnapshotsCanArrive(context: Context): Promise<void> 
   const written = writtenFaults(settings)
   const found = written.length ? written : await findBucketFaults(context, settings)
   const faults = found.map(([key, fault]) => ({
-    input: serverInput(spec.rke2ServerConfig, key),
+    input: serverInput(spec.rke2ServerConfig, key, ...Object.keys(settings)),
     message: `"${key}" ${fault}`,
   }))
   const isAsBefore =

@@ -44,7 +44,7 @@ test('the plan of scale checks a new machine', async () => {
   await ok('invite site --agents 2')
   await joinOwn('agent-2')
   account.amend('check-machine', () => ({ cgroupV1: true }))
-  await refuses('scale site --agents 2 --dry-run', /^agent-2: it uses cgroup v1/)
+  await refuses('scale site --agents 2 --dry-run', /^agent-2: it uses cgroup v1/m)
 })
 
 test('recover checks the machines before it resets etcd', async () => {
