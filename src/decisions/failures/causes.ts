@@ -276,10 +276,14 @@ export const KNOWN_MESSAGES: readonly KnownMessage[] = [
     change: 'correct /etc/rancher/rke2/registries.yaml there',
   },
   {
+    pattern: /FAILED: failed to parse \S+: .*yaml: /,
+    cause: 'the values of a chart are not valid YAML',
+    change: 'correct valuesContent in its HelmChartConfig',
+  },
+  {
     pattern: /yaml: line \d+/,
     cause: 'the configuration file on the node is not valid YAML',
-    change: () =>
-      `check the files in config.yaml.d of your image; to rewrite config.yaml, run ${step('cluster')}`,
+    change: () => `check the files in config.yaml.d there; to rewrite config.yaml, run ${step('cluster')}`,
   },
   {
     pattern: /don't meet the specifications of the schema|execution error at \(rke2-cilium\//,

@@ -48,6 +48,10 @@ test.each([
   ['Failed to wait for API server to become ready: timed out', /API server or etcd/],
   ['etcdserver: unhealthy cluster', /while another one is down/],
   ['yaml: line 1: did not find expected', /not valid YAML/],
+  [
+    'UPGRADE FAILED: failed to parse /config/values-1.yaml: error converting YAML to JSON: yaml: line 1',
+    /values of a chart/,
+  ],
   ['sha256 of rke2.linux-amd64.tar.gz is aa, and should be bb', /checksum/],
   ['cannot download https://x/y', /can’t download RKE2/],
 ])('%s', (log, cause) => {
