@@ -5,6 +5,7 @@ import { meshScript } from '../../../../src/features/own-machines/mesh.ts'
 import headscale from '../../../src/host/tools/tailnet/start-headscale.sh'
 import { ensureTailnetPrograms } from '../../../src/host/tools/tailnet/tailnet-programs.ts'
 import { siteMachine } from '../../../src/machines/site.ts'
+import { eventually } from '../eventually.ts'
 import { behindNat } from './sites/behind-nat.ts'
 import { runOnSite } from './sites/run-on-site.ts'
 import { startTestHypervisor, type TestHypervisor } from './test-hypervisor.ts'
@@ -153,10 +154,12 @@ async function startMachine(number) {
     prefs,
     join: () => run(machine, joinMesh({ keyParameter: '/edge/key', server })),
     restore: () => run(machine, restoreMachine()),
-    expire: async () => {
-      await onControl(`headscale nodes expire --identifier ${(await prefs()).Config.NodeID}`)
-      await site.until(machine.instanceId, 'tailscale status --json | grep NeedsLogin')
-    },
+    // A node that is connecting can miss the news.
+    expire: () =>
+      eventually(async () => {
+        await onControl(`headscale nodes expire --identifier ${(await prefs()).Config.NodeID}`)
+        return (await shell('tailscale status --json')).includes('NeedsLogin')
+      }),
   }
 }
 
@@ -192,9 +195,9 @@ testBuilt(
       Config: { NodeID: before.Config.NodeID },
     })
 
-    await shell(`${CUT_OFF}; systemctl restart tailscaled; timeout 10 tailscale logout`)
+    await shell(`${CUT_OFF}; systemctl restart tailscaled; sleep 2; timeout 10 tailscale logout`)
     await expect(join()).rejects.toThrow('has not confirmed it')
-    await shell('nft delete table inet cut; tailscale logout')
+    await shell('nft delete table inet cut; systemctl restart tailscaled && sleep 5 && tailscale logout')
     expect(await join()).toMatchObject({ kept: false, tagged: true })
   },
   400_000,
@@ -221,3 +224,11 @@ testBuilt(
   },
   400_000,
 )
+
+testBuilt(`a tailscaled without an interface is refused${why}`, async () => {
+  const { shell, join } = await startMachine(10)
+  await shell(
+    "sed 's/--port=/--tun=userspace-networking &/' /usr/lib/systemd/system/tailscaled.service >/etc/systemd/system/tailscaled.service; systemctl daemon-reload",
+  )
+  await expect(join()).rejects.toThrow('userspace-networking')
+})

@@ -53,11 +53,12 @@ def describe_condition() -> str:
     state: str = status.get('BackendState') or ''
     if state == 'Running':
         return describe_running()
-    if state != 'NeedsLogin':
-        return CONDITIONS.get(state, state)
-    if not status.get('HaveNodeKey') and not node_id:
-        return 'no-login'
-    return 'logging-out' if prefs.get('LoggedOut') else 'expired'
+    has_login = status.get('HaveNodeKey') or node_id
+    if has_login and prefs.get('LoggedOut'):
+        return 'logging-out'
+    if state == 'NeedsLogin':
+        return 'expired' if has_login else 'no-login'
+    return CONDITIONS.get(state, state)
 
 
 words = [

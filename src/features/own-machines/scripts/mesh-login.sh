@@ -31,7 +31,7 @@ assert_connected() {
     connecting) fail "Tailscale is logged in, but reaches neither a relay nor another machine. Allow outbound HTTPS, and see: tailscale netcheck.$reports" ;;
     no-login) fail "this machine is in no tailnet. Log it in with tailscale up, or give the cluster a tailscale-key" ;;
     expired) fail "the Tailscale login of this machine has expired, or the machine was removed from the tailnet. Renew it there with: tailscale up --force-reauth. Then disable key expiry for the machine in the admin console, or give it a tag" ;;
-    logging-out) fail "somebody has logged this machine out of Tailscale, but the control server $server has not confirmed it. Finish that with: tailscale logout. Or log in again: tailscale login" ;;
+    logging-out) fail "somebody has logged this machine out of Tailscale, but the control server $server has not confirmed it. Finish that with: systemctl restart tailscaled && sleep 5 && tailscale logout. Or log in again: tailscale login" ;;
     unapproved) fail "this machine is waiting for approval in the tailnet. Approve it in the admin console. With a pre-approved key, new machines don't wait" ;;
     stopped) fail "Tailscale is stopped on this machine. Start it with: tailscale up" ;;
     userspace) fail "tailscaled runs with --tun=userspace-networking, so this machine has no interface in the tailnet. Remove that flag, usually from /etc/default/tailscaled, and restart tailscaled" ;;
