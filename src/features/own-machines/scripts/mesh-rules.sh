@@ -12,6 +12,7 @@ LOOP_RULE='pref 5192 fwmark 0x80000 unreachable'
 # While Tailscale has no route to a node, packets for it would go to the internet, and traffic of pods is not encrypted there. So each node's
 # address has an unreachable route with this metric. Providers use the rest of 100.64.0.0/10 for their DNS servers, mirrors and metadata.
 GUARD_METRIC=4278198272
+# shellcheck disable=SC2034 # The scripts that include this one read it.
 DELETE_GUARDS="ip -4 route flush type unreachable metric $GUARD_METRIC"
 
 # Prints a command that deletes the rules.
