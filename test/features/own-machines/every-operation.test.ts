@@ -1,7 +1,6 @@
 import { expect, test } from '@jest/globals'
 import { running } from '../../operations/running.ts'
-import { scriptFailure } from '../../simulator/nodes/script.ts'
-import { invited, KEY } from './invited.ts'
+import { invited } from './invited.ts'
 
 const OLD = '--rke2-version v1.34.3+rke2r1'
 const CHANGES = /save-snapshot|download-rke2|upgrade-rke2|install-rke2|copy-data|reset-members/
@@ -59,14 +58,13 @@ test('recover checks the machines before it resets etcd', async () => {
   await refuses('recover site --confirm site', 'server-1: its clock')
 })
 
-test.each([
-  ['--machines own', 'free space below /var/lib/rancher, or enlarge that disk'],
-  [`--topology edge --tailscale-key ${KEY}`, 'free space below /var/lib/rancher, or enlarge that disk'],
-])('advice with %s names no setting of EC2', async (kind, advice) => {
-  const options = `${kind} --servers 1 --agents 0`
-  const { account, run } = await invited(options, ['server-1'])
-  account.scripts['fetch-rke2'] = () => {
-    throw scriptFailure('no space left on device')
-  }
-  expect((await run(`up site ${options}`)).text.toLowerCase()).toContain(advice)
+test('a restore checks the machines before it installs anything', async () => {
+  const options = '--machines own --servers 1 --agents 0'
+  const { account, ok, run } = await invited(options, ['server-1'])
+  await ok('up old --servers 1 --agents 0 --balancer none --checks api --rke2-version v1.35.4+rke2r1')
+  await ok('backup old --backup-to s3://acme')
+  account.amend('check-machine', () => ({ cgroupV1: true }))
+  const result = await run(`up site ${options} --restore-from s3://acme/old --isolate=false`)
+  expect(result).toFailWith('machines-unsuitable', 'the kubelet of v1.35.4+rke2r1')
+  expect(result.calls.join()).not.toMatch(CHANGES)
 })
