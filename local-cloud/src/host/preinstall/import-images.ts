@@ -6,6 +6,7 @@ import { availableParallelism, tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout } from 'node:timers/promises'
 import { allOf } from '../../../../src/runtime/all-of.ts'
+import { SYSTEM_PATH } from '../../machines/enter.ts'
 import { runCommand } from '../../machines/run-command.ts'
 import { digestOf, isOptional, type Layer, packWithoutLayers, type ReleaseImage } from './release-images.ts'
 
@@ -23,6 +24,14 @@ const DEFAULT_STATE = '/run/containerd'
 
 /** Runs ctr. @param input path of a file for its standard input */
 type Ctr = (args: readonly string[], input?: string) => Promise<unknown>
+
+interface Containerd {
+  ctr: Ctr
+  /** A directory that is deleted when containerd has ended. */
+  state: string
+  /** Runs a program that sees the mounts of containerd and ctr. */
+  run(argv: readonly string[]): Promise<unknown>
+}
 
 /**
  * Creates containerd's data for the images, and deletes the files of their layers. An image is stored once: unpacked, or packed if it is optional.
@@ -43,7 +52,7 @@ export async function importImages(
   const isNeeded = ({ sha256 }: Layer) =>
     [...packed].some((image) => image.layers.some((one) => one.sha256 === sha256))
   await mkdir(blobs, { recursive: true })
-  await withContainerd(bin, root, async (ctr, state) => {
+  await withContainerd(bin, root, async ({ ctr, state }) => {
     // containerd neither copies nor hashes a blob that is already in its directory. It verifies a layer when it unpacks it.
     await onAllCores(layers, async (layer) => {
       await symlink(layer.file, blobOf(layer))
@@ -79,17 +88,20 @@ async function onAllCores<Item>(items: readonly Item[], work: (item: Item) => Pr
   )
 }
 
+/** containerd leaves mounts behind when it ends. It therefore gets a mount namespace, which takes them with it. */
 export async function withContainerd(
   bin: string,
   root: string,
-  work: (ctr: Ctr, state: string) => Promise<void>,
+  work: (containerd: Containerd) => Promise<void>,
 ) {
   const state = await mkdtemp(join(tmpdir(), 'ctr'))
   const [config, address] = [join(state, 'config.toml'), join(state, 'sock')]
   await writeFile(config, CONFIG)
   const flags = ['--config', config, '--root', root, '--state', state, '--address', address]
   const hadDefaultState = existsSync(DEFAULT_STATE)
-  const containerd = spawn(join(bin, 'containerd'), flags, { stdio: ['ignore', 'ignore', 'pipe'] })
+  const containerd = spawn('unshare', ['--mount', join(bin, 'containerd'), ...flags], {
+    stdio: ['ignore', 'ignore', 'pipe'],
+  })
   let log = ''
   containerd.stderr.on('data', (text) => (log = `${log}${text}`.slice(-500)))
   await once(containerd, 'spawn')
@@ -98,12 +110,15 @@ export async function withContainerd(
     for (const deadline = Date.now() + START_MS; !existsSync(address); await setTimeout(20))
       if (containerd.exitCode !== null || Date.now() > deadline)
         throw new Error(`containerd did not start: ${log}`)
-    const ctr = [join(bin, 'ctr'), '--address', address, '--namespace', 'k8s.io', '--timeout', '10m']
-    await work(
-      (args, input = '/dev/null') =>
-        runCommand({ argv: ['sh', '-c', 'exec "$@" <"$0"', input, ...ctr, ...args] }),
-      state,
-    )
+    const run = (argv: readonly string[]) =>
+      runCommand({
+        argv: ['nsenter', '--mount', `--target=${containerd.pid}`, ...argv],
+        env: { PATH: SYSTEM_PATH },
+      })
+    const command = [join(bin, 'ctr'), '--address', address, '--namespace', 'k8s.io', '--timeout', '10m']
+    const ctr: Ctr = (args, input = '/dev/null') =>
+      run(['sh', '-c', 'exec "$@" <"$0"', input, ...command, ...args])
+    await work({ ctr, state, run })
   } finally {
     containerd.kill()
     await ended

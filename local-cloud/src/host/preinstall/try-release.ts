@@ -3,8 +3,6 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { allOf } from '../../../../src/runtime/all-of.ts'
 import { messageOf } from '../../../../src/runtime/errors.ts'
-import { SYSTEM_PATH } from '../../machines/enter.ts'
-import { runCommand } from '../../machines/run-command.ts'
 import { withContainerd } from './import-images.ts'
 import { linkOnDisk } from './link-release.ts'
 
@@ -26,22 +24,22 @@ export async function tryRelease(release: string): Promise<void> {
     const rke2 = join(disk, 'root/var/lib/rancher/rke2')
     const [data = ''] = await readdir(join(rke2, 'data'))
     const names = (await readFile(join(release, 'images.txt'), 'utf8')).split('\n')
-    await withContainerd(join(rke2, 'data', data, 'bin'), join(rke2, 'agent/containerd'), async (ctr) => {
-      const trials = Object.entries(TRIALS).map(async ([part, command], at) => {
-        const [image, root] = [names.find((name) => name.includes(part)), join(disk, `image-${at}`)]
-        if (!image) return
-        await mkdir(root)
-        await ctr(['images', 'mount', image, root])
-        try {
-          await runCommand({ argv: ['chroot', root, ...command], env: { PATH: SYSTEM_PATH } })
-        } catch (cause) {
-          throw new Error(`${image} does not run: ${messageOf(cause)}`, { cause })
-        } finally {
-          await runCommand({ argv: ['umount', root] })
-        }
-      })
-      await allOf(trials)
-    })
+    await withContainerd(
+      join(rke2, 'data', data, 'bin'),
+      join(rke2, 'agent/containerd'),
+      async ({ ctr, run }) => {
+        const trials = Object.entries(TRIALS).map(async ([part, command], at) => {
+          const [image, root] = [names.find((name) => name.includes(part)), join(disk, `image-${at}`)]
+          if (!image) return
+          await mkdir(root)
+          await ctr(['images', 'mount', image, root])
+          await run(['chroot', root, ...command]).catch((cause: unknown) => {
+            throw new Error(`${image} does not run: ${messageOf(cause)}`, { cause })
+          })
+        })
+        await allOf(trials)
+      },
+    )
   } finally {
     await rm(disk, { recursive: true, force: true })
   }

@@ -36,14 +36,14 @@ export const readPart = (name: string): Buffer | undefined =>
 
 /**
  * Creates an image archive like `docker save`, with one static program, because images can't be pulled here.
- * @param mark the name of an empty file beside it
+ * @param mark the name of a program beside it, which does nothing
  */
 export function packImage(tag: string, mark?: string): Buffer {
   const work = mkdtempSync(join(tmpdir(), 'image-'))
   try {
     mkdirSync(join(work, 'layer/bin'), { recursive: true })
     copyFileSync(join(directory, 'busybox'), join(work, 'layer/bin/busybox'))
-    if (mark) writeFileSync(join(work, 'layer/bin', mark), '')
+    if (mark) writeFileSync(join(work, 'layer/bin', mark), '#!/bin/busybox true\n', { mode: 0o755 })
     tar(work, 'layer.tar', '-C', 'layer', 'bin')
     const [digest] = execFileSync('sha256sum', ['layer.tar'], { cwd: work, encoding: 'utf8' }).split(' ')
     const config = {

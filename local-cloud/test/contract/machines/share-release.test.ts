@@ -13,6 +13,8 @@ import { bundlePrograms } from './test-hypervisor.ts'
 const PARTS = cacheDirectory('container-parts')
 const CONTAINERD = process.env['REAL_CONTAINERD'] ?? PARTS
 const [IMAGE, OPTIONAL] = ['docker.io/rancher/app:v1', 'docker.io/rancher/klipper-lb:v1']
+/** The trial runs `etcd --version` in it. */
+const ETCD = 'docker.io/rancher/hardened-etcd:v1'
 
 /** Debian 12 has containerd 1.6, which lacks two spellings of version 2. */
 const PROGRAMS = {
@@ -36,8 +38,12 @@ function writeRelease(programs: Record<string, string>, image: string) {
     mkdirSync(join(work, name), { recursive: true })
   for (const [name, body] of Object.entries(programs))
     writeFileSync(join(work, 'runtime/bin', name), `#!/bin/bash\n${body}\n`, { mode: 0o755 })
-  for (const [directory, name] of Object.entries({ images: image, optional: OPTIONAL }))
-    execFileSync('tar', ['-xC', join(work, directory)], { input: packImage(name, `of-${directory}`) })
+  const archives = {
+    images: packImage(image, image === ETCD ? 'etcd' : 'of-images'),
+    optional: packImage(OPTIONAL, 'of-optional'),
+  }
+  for (const [directory, input] of Object.entries(archives))
+    execFileSync('tar', ['-xC', join(work, directory)], { input })
   const config = { rootfs: { diff_ids: [`sha256:${'0'.repeat(64)}`] } }
   const manifest = [{ Config: 'config', RepoTags: ['rancher/rke2-runtime:v1'], Layers: ['layer.tar'] }]
   writeFileSync(join(work, 'runtime/config'), JSON.stringify(config))
@@ -111,6 +117,17 @@ for image in ${IMAGE} ${OPTIONAL}; do ctr -n k8s.io run --rm --cgroup '' $image 
       expect(share(PROGRAMS, { next })).toBe('disks of 7 bytes, shared\ncontainerd-shim-runc-v2\n')
     })
 
+    test('a release whose images run is shared, although containerd leaves mounts below its state', () => {
+      // containerd 2.2 and later do that, so the test has to imitate it for the distribution's.
+      const containerd = `mkdir "$6/left"; mount -t tmpfs left "$6/left"\n${PROGRAMS.containerd}`
+      const output = share({ ...PROGRAMS, containerd }, { image: ETCD, next: 'findmnt --source left' })
+      expect(output).toBe('disks of 7 bytes, shared\n')
+    })
+
+    test('a release passes its trial', () => {
+      expect(share(PROGRAMS, { image: ETCD })).toBe('disks of 7 bytes, shared\n')
+    })
+
     const BROKEN = { containerd: 'echo unknown version >&2; exit 1' }
 
     test('if the installation fails, the disks are planned again, and nothing stays mounted', () => {
@@ -121,9 +138,9 @@ for image in ${IMAGE} ${OPTIONAL}; do ctr -n k8s.io run --rm --cgroup '' $image 
     })
 
     test('if an image is imported but does not run, each machine installs the release itself', () => {
-      const output = share(PROGRAMS, { image: 'docker.io/rancher/hardened-etcd:v1' })
+      const output = share(PROGRAMS, { image: 'docker.io/rancher/mirrored-cilium-cilium:v1' })
       expect(output).toMatch(
-        /^warning: each node installs RKE2 by itself.*hardened-etcd:v1 does not run: chroot.*‘?etcd/,
+        /^warning: each node installs RKE2 by itself.*cilium-cilium:v1 does not run: .*chroot.*‘?sh/,
       )
       expect(output).toMatch(/not shared\n$/)
     })
