@@ -26,6 +26,8 @@ export async function runContainerd([flag, file = '']: readonly string[]): Promi
 
 const fullName = (image: string) => `docker.io/${image}`
 const idOf = (image: string) => `sha256:${createHash('sha256').update(image).digest('hex')}`
+const imageNames = () => [...storedImages().map(fullName), ...Object.keys(namedImages())]
+const toRow = (name: string) => `${name} application/vnd.oci.image.manifest.v1+json ${idOf(name)}`
 
 /** @throws Error with the message of the program for what it does not know */
 export function answer(given: readonly string[]): string {
@@ -36,7 +38,6 @@ export function answer(given: readonly string[]): string {
     case 'pods':
     case 'ps':
     case 'rmp':
-    case 'ctr images unmount':
     case 'ctr content prune':
       return ''
     case 'images':
@@ -61,15 +62,12 @@ export function answer(given: readonly string[]): string {
       removeNames((name) => name === last)
       return ''
     case 'ctr images ls':
-      return [...storedImages().map(fullName), ...Object.keys(namedImages())].join('\n')
-    case 'ctr images mount':
-      if (
-        storedImages()
-          .map(fullName)
-          .includes(words[3] ?? '')
+      return (words.includes('-q') ? imageNames() : ['REF TYPE DIGEST', ...imageNames().map(toRow)]).join(
+        '\n',
       )
-        return last
-      throw new Error(`ctr: image "${words[3]}": not found`)
+    case 'ctr snapshots unpack':
+      if (imageNames().some((name) => idOf(name) === last)) return ''
+      throw new Error('ctr: manifest not found')
     default:
       throw new Error(`the local cloud's containerd does not support "${words.join(' ')}"`)
   }

@@ -43,15 +43,12 @@ for image in json.load(sys.stdin)["images"]:
   done
 }
 
-# containerd unpacks an image when its first container starts, or when it is mounted.
+# Otherwise containerd would unpack an image when its first container starts.
 unpack_images() {
-  local name directory
-  directory=$(mktemp -d)
-  for name in "$@"; do
-    ctr_k8s images mount "$name" "$directory" >/dev/null
-    ctr_k8s images unmount --rm "$directory" >/dev/null
+  local digest
+  for digest in $(ctr_k8s images ls | awk 'NR > 1 { print $3 }' | sort -u); do
+    ctr_k8s snapshots unpack "$digest" >/dev/null
   done
-  rmdir "$directory"
 }
 
 import_images() {
@@ -66,8 +63,7 @@ import_images() {
   remove_pods
   remove_runtime_image
   names=$(ctr_k8s images ls -q | grep -v '@sha256:\|^sha256:')
-  # shellcheck disable=SC2086 # names of images have no spaces
-  unpack_images $names
+  unpack_images
   # The compressed layers are no longer needed. containerd deletes them a moment later.
   ctr_k8s content prune references
   sleep 3

@@ -31,6 +31,9 @@ fi`,
 echo "ctr \${*:5}" >>"$FAKE/calls"
 if [ "\${*:5}" = 'images ls -q' ]; then
   printf '%s\\n' docker.io/rancher/pause:3 docker.io/rancher/pause@sha256:22 sha256:22 docker.io/rancher/etcd:v3
+elif [ "\${*:5}" = 'images ls' ]; then
+  printf '%s\\n' 'REF TYPE DIGEST SIZE' 'docker.io/rancher/pause:3 manifest sha256:aa 1 MiB' 'sha256:22 manifest sha256:aa 1 MiB' \\
+    'docker.io/rancher/etcd:v3 index sha256:bb 9 MiB'
 fi`,
   sleep: '[ "$1" = 60 ] && exec /usr/bin/sleep 60 || true',
   shutdown: 'true',
@@ -58,8 +61,10 @@ test('imported images stay, with a list that RKE2 protects them by, and nothing 
   ])
   const calls = machine.calls()
   expect(calls).toContain('crictl rmi sha256:1\n')
-  for (const name of ['pause:3', 'etcd:v3'])
-    expect(calls).toContain(`images mount docker.io/rancher/${name} `)
+  expect(calls.match(/^ctr snapshots .*/gm)).toEqual([
+    'ctr snapshots unpack sha256:aa',
+    'ctr snapshots unpack sha256:bb',
+  ])
   // Systems Manager may deliver a command twice.
   expect(machine.run(importImages())).toMatchObject({ code: 0, answer: { images: 2 } })
   expect(machine.calls()).toBe(calls)
