@@ -3,7 +3,6 @@ import { join } from 'node:path'
 import main from './scripts/skip-waits/__main__.py'
 import connections from './scripts/skip-waits/connections.py'
 import firstRequest from './scripts/skip-waits/first_request.py'
-import priority from './scripts/skip-waits/priority.py'
 import sandboxes from './scripts/skip-waits/sandboxes.py'
 import server from './scripts/skip-waits/server.py'
 import vote from './scripts/skip-waits/vote.py'
@@ -13,7 +12,6 @@ const MODULES = {
   __main__: main,
   connections,
   first_request: firstRequest,
-  priority,
   sandboxes,
   server,
   vote,

@@ -19,8 +19,7 @@ from collections.abc import Callable
 
 from connections import holding_connections, release
 from first_request import accept_rke2, is_containerd_up, listen_as_containerd, serve_containerd
-from priority import slow_down_until_api
-from server import API_PORT, DATA, ETCD_PORT, MANIFESTS, TEMPORARY_ETCD_PORT, is_listening
+from server import API_PORT, DATA, ETCD_PORT, MANIFESTS, is_listening
 from vote import serve_etcd
 from waiting import HOLD_SECONDS, LONGEST_SECONDS, wait_until
 
@@ -32,13 +31,10 @@ def serve_api(deadline: float) -> None:
     release(API_PORT)
 
 
-def serve_rke2(listener: socket.socket, role: str) -> None:
+def serve_rke2(listener: socket.socket) -> None:
     with listener:
-        client, pid = accept_rke2(listener)
-    thread = start(serve_containerd, client)
-    if role == 'server':
-        slow_down_until_api(pid)
-    thread.join()
+        client = accept_rke2(listener)
+    serve_containerd(client)
 
 
 def start(work: Callable[..., None], *arguments: object) -> threading.Thread:
@@ -52,7 +48,6 @@ def main(role: str, on_ready: Callable[[], None]) -> None:
     has_data = (DATA / 'server/db/etcd/member').is_dir()
     is_held = {
         ETCD_PORT: role == 'server',
-        TEMPORARY_ETCD_PORT: role == 'server' and has_data,
         # A kubelet with volumes of earlier pods needs the refusal, to go on without the API.
         API_PORT: role == 'server' and not has_data,
     }
@@ -60,14 +55,11 @@ def main(role: str, on_ready: Callable[[], None]) -> None:
     with holding_connections(ports):
         threads = []
         if not is_containerd_up():
-            threads.append(start(serve_rke2, listen_as_containerd(), role))
+            threads.append(start(serve_rke2, listen_as_containerd()))
         if ETCD_PORT in ports:
-            threads.append(start(serve_etcd, ETCD_PORT, deadline))
+            threads.append(start(serve_etcd, deadline))
         if API_PORT in ports:
             threads.append(start(serve_api, deadline))
-        # Not awaited: a server that reaches another one starts no temporary etcd.
-        if TEMPORARY_ETCD_PORT in ports:
-            start(serve_etcd, TEMPORARY_ETCD_PORT, deadline)
         on_ready()
         for thread in threads:
             thread.join()

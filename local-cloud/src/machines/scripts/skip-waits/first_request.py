@@ -30,13 +30,13 @@ def listen_as_containerd() -> socket.socket:
     return listener
 
 
-def accept_rke2(listener: socket.socket) -> tuple[socket.socket, int]:
+def accept_rke2(listener: socket.socket) -> socket.socket:
     while True:
         client, _ = listener.accept()
         pid, _, _ = struct.unpack('3i', client.getsockopt(socket.SOL_SOCKET, socket.SO_PEERCRED, 12))
         with suppress(OSError):
             if Path(f'/proc/{pid}/comm').read_text() == 'rke2\n':
-                return client, pid
+                return client
         client.close()
 
 

@@ -15,8 +15,7 @@ MANIFESTS = DATA / 'agent/pod-manifests'
 
 API_PORT = 6443
 ETCD_PORT = 2379
-# A server with data first compares it with its files, in a temporary etcd without TLS (k3s, pkg/cluster/bootstrap.go).
-TEMPORARY_ETCD_PORT = 2399
+ETCD_PEER_PORT = 2380
 
 
 @cache

@@ -8,7 +8,7 @@ from contextlib import closing, suppress
 from http.client import HTTPConnection
 
 from connections import release
-from server import DATA, TEMPORARY_ETCD_PORT, connect, is_listening
+from server import DATA, ETCD_PEER_PORT, ETCD_PORT, connect, is_listening
 from waiting import HOLD_SECONDS, NOT_READY, wait_until
 
 
@@ -45,24 +45,20 @@ def seek_vote(peer: HTTPConnection) -> bool:
     return own is not None
 
 
-def serve_etcd(port: int, deadline: float) -> None:
+def serve_etcd(deadline: float) -> None:
     """RKE2 tests etcd every 5 s, and fails a learner."""
 
     def ask() -> bool:
-        if not is_listening(port + 1):
+        if not is_listening(ETCD_PEER_PORT):
             return False
-        if port == TEMPORARY_ETCD_PORT:
-            peer = HTTPConnection('127.0.0.1', port + 1, timeout=5)
-        else:
-            peer = connect(port + 1, 'etcd/peer-ca.crt', 'etcd/peer-server-client')
-        with closing(peer):
+        with closing(connect(ETCD_PEER_PORT, 'etcd/peer-ca.crt', 'etcd/peer-server-client')) as peer:
             return seek_vote(peer)
 
     try:
-        if wait_until(lambda: is_listening(port + 1), deadline):
+        if wait_until(lambda: is_listening(ETCD_PEER_PORT), deadline):
             wait_until(ask, time.monotonic() + HOLD_SECONDS)
     finally:
-        release(port)
+        release(ETCD_PORT)
     # While it replays its log, a member ignores the call, and may list members that a reset has removed.
     replay_ends = time.monotonic() + 2
     while time.monotonic() < replay_ends:
