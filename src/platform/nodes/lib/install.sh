@@ -67,6 +67,10 @@ is_cached() { grep -qsF "\"$1\"" "$RKE2_DATA/agent/images/.cache.json"; }
 check_image_cache() {
   local file names='' images=$RKE2_DATA/agent/images
   rm -f "$images"/0-rke2-images-*.txt
+  # See order-imports.sh.
+  find "$images" -name '*.tar.zst.held' | while read -r file; do flock -n "$file" mv "$file" "${file%.held}" || true; done
+  # The cache stores whole seconds. Some releases compare them with the exact time, and would import every archive again.
+  find "$images" -name '*rke2-images-*.tar.zst' | while read -r file; do touch -d "@$(stat -c %Y "$file")" "$file"; done
   # Only an import gives the images the names of another registry.
   if [ ! -e "$RKE2_DATA/agent/containerd/io.containerd.metadata.v1.bolt/meta.db" ] ||
     grep -qsE 'system-default-registry|airgap-extra-registry' /etc/rancher/rke2/config.yaml{,.d/*}; then : >"$images/.cache.json"; fi
@@ -88,7 +92,7 @@ enable_image_cache() {
 }
 
 # Puts the downloaded archives where RKE2 imports them. RKE2's cache knows a file by its path, so the path has the version.
-# RKE2 imports them sorted by name, and starts the kubelet during the last one, so the core images must come first.
+# RKE2 imports them sorted by name.
 lay_images() {
   lay_archive 1 core
   lay_archive 2 cilium

@@ -1,4 +1,4 @@
-import { mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdirSync, readdirSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { beforeAll, expect, test } from '@jest/globals'
 import { buildArtifacts } from '../../../../local-cloud/src/simulated-rke2/artifacts.ts'
@@ -99,6 +99,23 @@ test('the images of skipped archives are pinned at every start, by a list that t
   expect(new Set(node.read(`${IMAGES}/${first}`).trim().split('\n'))).toEqual(new Set(imagesOf(OLD)))
   node.beforeStart()
   expect(node.files('.txt')).toEqual([expect.not.stringMatching(`^${first}$`)])
+})
+
+test('the archives’ times are whole seconds at each start, as RKE2’s cache stores them', () => {
+  const node = createNode()
+  node.enter(['sh', '-c', `touch -d @1700000000.75 ${IMAGES}/*.zst`])
+  node.beforeStart()
+  const times = node.files('.zst').map((name) => statSync(node.disk(`${IMAGES}/${name}`)).mtimeMs)
+  expect(times).toEqual([1_700_000_000_000, 1_700_000_000_000])
+})
+
+test('an archive that was held back when the machine went down is imported at the next start', () => {
+  const node = createNode()
+  const archives = node.files('.zst')
+  const cilium = node.disk(`${IMAGES}/${archives[1]}`)
+  renameSync(cilium, `${cilium}.held`)
+  node.beforeStart()
+  expect(node.files('.zst')).toEqual(archives)
 })
 
 type Node = ReturnType<typeof createNode>

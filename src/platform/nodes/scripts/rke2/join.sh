@@ -3,13 +3,6 @@
 source lib/start-configured.sh
 : "${UNIT:?}" "${JOIN_ADDRESS:?}"
 
-# RKE2 starts the kubelet as soon as it begins with the last file in this directory, whatever that file is (k3s, pkg/agent/containerd/watcher.go).
-# An agent's first pods are Cilium's, and would pull what is still being imported. A server's first pod is etcd, which should not wait.
-if [ "$UNIT" = rke2-agent ]; then
-  mkdir -p "$RKE2_DATA/agent/images"
-  touch "$RKE2_DATA/agent/images/9-start-kubelet"
-fi
-
 started=false
 if ! is_up "$UNIT"; then start_configured "$UNIT"; fi
 answer "{\"started\":$started}"
