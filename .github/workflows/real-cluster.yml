@@ -46,9 +46,6 @@ jobs:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           persist-credentials: false
-      - name: Room for a release that is larger than expected
-        if: github.event.repository.private
-        run: sudo rm -rf /usr/local/lib/android /usr/share/dotnet
       # From the checkout, because $/ is an archive without test/.
       - uses: ./test/real-cluster/bystander # zizmor: ignore[self-repository]
 
@@ -74,9 +71,6 @@ jobs:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           persist-credentials: false
-      - name: Room for a release that is larger than expected
-        if: github.event.repository.private
-        run: sudo rm -rf /usr/local/lib/android /usr/share/dotnet
       - run: docker build -t shop:pr .
 
       - uses: $/actions/cluster
@@ -105,9 +99,6 @@ jobs:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           persist-credentials: false
-      - name: Room for a release that is larger than expected
-        if: github.event.repository.private
-        run: sudo rm -rf /usr/local/lib/android /usr/share/dotnet
       - run: docker build -t shop:pr .
 
       - uses: $/actions/cluster
@@ -131,9 +122,6 @@ jobs:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           persist-credentials: false
-      - name: Room for a release that is larger than expected
-        if: github.event.repository.private
-        run: sudo rm -rf /usr/local/lib/android /usr/share/dotnet
       - id: cluster
         uses: $/actions/cluster
         with:

@@ -27,7 +27,6 @@ export const ON_CONTAINERD = reliancesOn('containerd', {
     ctr('images ls', 'images/images.go'),
     ctr('images rm', 'images/images.go'),
     ctr('images mount', 'images/images.go', 'images/mount.go'),
-    ctr('images unmount --rm', 'images/images.go', 'images/unmount.go'),
     ctr('snapshots unpack', 'snapshots/snapshots.go'),
   ],
   key: [
