@@ -8,6 +8,8 @@ export const CLUSTER = 'life'
 
 const machines = z.array(z.object({ on: z.boolean() }))
 const OFF_WITHIN_MS = 60_000
+/** The warnings with which a step goes on in a slower way. */
+const FALLBACK = /^::warning.*(slower|takes longer|\. Cause, in ).*/m
 
 export type Act = ReturnType<typeof actIn>
 
@@ -26,6 +28,8 @@ export function actIn(job: Job, { showsLog = true } = {}) {
     }
     const step = await job.uses(action, { 'cluster-name': CLUSTER, ...inputs })
     if (step.exitCode !== 0) throw new Error(`${action} ended with ${step.exitCode}`)
+    const fallback = FALLBACK.exec(step.log)
+    if (fallback) throw new Error(`${action} took a slower way: ${fallback[0]}`)
     return step.outputs
   }
 

@@ -23,6 +23,12 @@ printf '%s\\n' "$short" | cat - server-ca.crt >serving-kube-apiserver.crt`
 const SERVES_A_LONG_CERTIFICATE = `served=$(openssl s_client -connect 127.0.0.1:6443 </dev/null 2>/dev/null || true)
 openssl x509 -noout -checkend $((300 * 86400)) <<<"$served"`
 
+/** After a restart, RKE2's log must not show that it has imported an archive of images again. */
+const HAS_SKIPPED_ARCHIVES = `journalctl -u rke2-server -u rke2-agent | awk '
+  /Starting rke2/ { imports = "" }
+  /Importing images from .*[.]tar/ { imports = imports $0 "\\n" }
+  END { printf "%s", imports; exit imports != "" }'`
+
 /** An application with a Secret, which is in etcd, and a volume, which is on the first agent. */
 function shopIn({ kubectl }: Act) {
   const onVolume = randomUUID()
@@ -87,6 +93,7 @@ export function stepsOf(act: Act, { first, last, source }: Releases): Record<str
       async upgrade() {
         await uses('upgrade', { 'rke2-version': last })
         equal(await ofNodes('status.nodeInfo.kubeletVersion'), onAllNodes(last))
+        await uses('exec', { on: 'all', run: HAS_SKIPPED_ARCHIVES })
       },
     }),
     async 'replace-server'() {
@@ -120,6 +127,11 @@ export function stepsOf(act: Act, { first, last, source }: Releases): Record<str
       await shop.check()
       await uses('teardown')
       await uses('cluster', { from: 'saved' })
+      // Without this list, a copy imports its archives again.
+      await uses('exec', {
+        on: 'all',
+        run: 'test -s /var/lib/rancher/rke2/agent/images/rke2-images-imported.txt',
+      })
     },
   }
 
