@@ -129,6 +129,7 @@ jobs:
           rke2-version: ${{ inputs.rke2 || 'v1.37' }}
           expose: 80, 30080
       - run: test/real-cluster/check-start.sh
+      - run: test/real-cluster/check-shortcuts.sh
       - name: A pod has DNS and the internet, and an exposed port answers
         run: |
           kubectl create deployment web --image=nginx:1.28-alpine

@@ -79,7 +79,7 @@ const hostState = () =>
     expect(up).toMatchObject({
       exitCode: 0,
       outputs: { verdict: 'pass' },
-      log: expect.not.stringMatching(/downloading (etcd|kubectl)/),
+      log: expect.not.stringMatching(/downloading (etcd|kubectl)|::warning/),
     })
     exposed = `http://${JSON.parse(up.outputs['cluster'] ?? '').exposed[30080]}`
     writeFileSync(join(job.directory, 'web.yaml'), WEB)

@@ -45,6 +45,39 @@ test.each([
   expect(status).toBe(expected)
 })
 
+/** What the programs print on a server that has taken every quick way. */
+const QUICK = { link: 'true', script: 'true', journal: '', values: '{}', bootstrap: 'true', load: 'loaded' }
+
+test.each([
+  [{}, ''],
+  [{ link: 'false' }, 'by itself'],
+  [{ script: 'false' }, 'skip-waits'],
+  [{ journal: 'Pod for etcd not synced (pod sandbox not found), retrying' }, 'has paused'],
+  [{ values: '' }, 'without our values'],
+  [{ bootstrap: 'false' }, 'waited for Cilium'],
+  [{ load: 'images go through the tunnel, which is much slower than S3' }, 'through S3'],
+])('with %j, check-shortcuts.sh says "%s"', (slow, message) => {
+  const home = mkdtempSync(join(tmpdir(), 'check-shortcuts-'))
+  const programs = {
+    docker: 'true',
+    kubectl: 'case $* in *bootstrap*) echo "$bootstrap";; *) echo "$values";; esac',
+    'rke2-action':
+      'case $* in load*) echo "$load";; *journalctl*) echo "$journal";; *skip-waits*) $script;; *) $link;; esac',
+  }
+  for (const [name, script] of Object.entries(programs))
+    writeFileSync(join(home, name), `#!/bin/sh\n${script}`, { mode: 0o755 })
+  const env = { ...QUICK, ...slow, PATH: `${home}:/usr/bin:/bin` }
+  const script = join(root, 'test/real-cluster/check-shortcuts.sh')
+  const { status, stderr } = spawnSync(script, { env, encoding: 'utf8' })
+  rmSync(home, { recursive: true })
+  expect(stderr).toContain(message)
+  expect(status).toBe(message ? 1 : 0)
+})
+
+test('the job one-step checks the shortcuts', () => {
+  expect(jobs['one-step']?.steps).toContainEqual({ run: 'test/real-cluster/check-shortcuts.sh' })
+})
+
 test('it runs on both versions of Ubuntu, and on arm64', () => {
   expect(jobs['readme']?.['strategy']).toMatchObject({
     matrix: { runner: ['ubuntu-24.04', 'ubuntu-26.04', 'ubuntu-24.04-arm'] },
@@ -102,9 +135,7 @@ describe('the job readme under act, with stand-ins for the cluster and for Docke
     cpSync(join(root, 'test/real-cluster'), join(repository, 'test/real-cluster'), { recursive: true })
     const text = readFileSync(join(root, FILE), 'utf8').replaceAll(CLUSTER, `${OURS}@${OURS_REF}`)
     const { strategy: _, steps, ...job } = parse(text).jobs.readme
-    // Never the step that deletes folders of a runner.
-    const harmless = steps.filter(({ run: script = '' }: Step) => !script.includes('sudo'))
-    const readme = { ...job, 'runs-on': 'ubuntu-24.04', steps: change(harmless) }
+    const readme = { ...job, 'runs-on': 'ubuntu-24.04', steps: change(steps) }
     writeWorkflow(repository, 'readme', stringify({ on: 'push', jobs: { readme } }))
     return await runWorkflow({
       repository,

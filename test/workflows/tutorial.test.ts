@@ -6,7 +6,7 @@ import { missingLines } from '../docs/shown-output.ts'
 import { type LocalRunner, startLocalRunner } from '../e2e/local-runner.ts'
 import { pullRequest } from './pull-request.ts'
 import { asInputs, type Real, startReal } from './real.ts'
-import { writeWorkflow } from './repositories.ts'
+import { root, writeWorkflow } from './repositories.ts'
 import { textOf } from './workflow-files.ts'
 
 // The simulated RKE2 runs no containers. With releases in REAL_RKE2, the application fails and passes as the tutorial says.
@@ -37,21 +37,22 @@ function save(...blocks: string[]) {
 
 function run(workflow: string) {
   const mirror = { 'artifact-url': runner.mirror, 'rke2-version': runner.versions[0] }
-  // A release that was built from source may lack these images.
-  const smaller = releases && { hubble: 'false', 'rke2-config': 'ingress-controller: none' }
   const ofJob = Object.entries(runner.env).filter(([name]) => !name.startsWith('GITHUB_'))
   return real.run({
     ...{ workflow, event: 'pull_request', payload: pullRequest({ repository: 'stranger/caller' }) },
     enter: runner.enter,
-    env: { ...Object.fromEntries(ofJob), ...asInputs({ ...mirror, ...smaller }) },
+    env: { ...Object.fromEntries(ofJob), ...asInputs(mirror) },
   })
 }
 
 test('the README’s workflow runs as pasted, and leaves the runner as it was', async () => {
   const before = await runner.state()
-  writeWorkflow(real.caller, 'cluster', blocksOf('README.md', 'yaml')[0])
-  const { exitCode, log } = await run('cluster')
+  // Only a real RKE2 has shortcuts. The stand-in for Docker packs page.txt.
+  const shortcuts = `      - run: touch page.txt && ${join(root, 'test/real-cluster/check-shortcuts.sh')}\n`
+  writeWorkflow(real.caller, 'cluster', blocksOf('README.md', 'yaml')[0] + (releases ? shortcuts : ''))
+  const { exitCode, log, annotations } = await run('cluster')
   expect([exitCode, log]).toEqual([0, expect.stringMatching(/server-1 +Ready/)])
+  expect(annotations.filter((one) => one.startsWith('warning'))).toEqual([])
   expect([await runner.state(), await runner.callsToAws()]).toEqual([before, 0])
 })
 
