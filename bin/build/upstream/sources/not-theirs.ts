@@ -79,7 +79,7 @@ export const NOT_THEIRS: readonly string[] = Object.values({
     'the member has been permanently removed from the cluster',
     'too many learner members in cluster',
   ],
-  Helm: ['execution error at', 'meet the specifications of the schema'],
+  Helm: ['execution error at', 'FAILED: failed to parse', 'meet the specifications of the schema'],
   Tailscale: [
     'are invalid',
     'are not permitted',

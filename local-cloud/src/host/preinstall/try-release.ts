@@ -27,13 +27,13 @@ export async function tryRelease(release: string): Promise<void> {
     await withContainerd(
       join(rke2, 'data', data, 'bin'),
       join(rke2, 'agent/containerd'),
-      async ({ ctr, run }) => {
+      async (containerd) => {
         const trials = Object.entries(TRIALS).map(async ([part, command], at) => {
           const [image, root] = [names.find((name) => name.includes(part)), join(disk, `image-${at}`)]
           if (!image) return
           await mkdir(root)
-          await ctr(['images', 'mount', image, root])
-          await run(['chroot', root, ...command]).catch((cause: unknown) => {
+          await containerd.ctr(['images', 'mount', image, root])
+          await containerd.run(['chroot', root, ...command]).catch((cause: unknown) => {
             throw new Error(`${image} does not run: ${messageOf(cause)}`, { cause })
           })
         })
