@@ -37,14 +37,23 @@ interface Advice {
 export const advice = ({ aws, local, own = aws, edge = own }: Advice): string =>
   isLocal ? local : { aws, own, edge }[site]
 
+const SEE_POST_STEP =
+  'The nodes are sandboxes on this runner. See the post step, which prints the local cloud’s log, the kernel’s log, and the free memory and disk.'
+
 /** Advice that only AWS's users can follow. Users of the local cloud get a pointer to its logs instead. */
-export const onAws = (aws: string, own = aws): string =>
-  advice({
-    aws,
-    own,
-    local:
-      'The nodes are sandboxes on this runner. See the post step, which prints the local cloud’s log, the kernel’s log, and the free memory and disk.',
-  })
+export const onAws = (aws: string, own = aws): string => advice({ aws, own, local: SEE_POST_STEP })
 
 /** A remark that is only true of machines in EC2. */
 export const onlyInEc2 = (aws: string): string => advice({ aws, own: '', local: '' })
+
+const AWS_COMMAND = /\baws (account|ec2|ecr|elb|elbv2|iam|kms|s3|s3api|ssm|sts) [a-z]/
+
+/** The start of a sentence or a line. The indented lines after a colon stay with it. */
+const PART = /(?<=\.)(?= [A-Z])|(?<!:(?:\n {2}.*)*)(?=\n)/
+
+/** On the runner, leaves out the sentences and lines with a command of the AWS CLI, which would go to the real AWS. */
+export function withoutAwsCommands(text: string): string {
+  if (!isLocal || !AWS_COMMAND.test(text)) return text
+  const kept = text.split(PART).filter((part) => !AWS_COMMAND.test(part))
+  return kept.join('').trim() || SEE_POST_STEP
+}

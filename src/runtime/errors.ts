@@ -1,3 +1,5 @@
+import { withoutAwsCommands } from './advice.ts'
+
 /** The line of a key in a file of the repository. `file` is relative to the checkout. */
 export interface Place {
   readonly key: string
@@ -45,7 +47,7 @@ export class UserError extends Error {
     super(message, options.cause === undefined ? undefined : { cause: options.cause })
     this.name = 'UserError'
     this.code = options.code
-    this.hint = options.hint
+    this.hint = options.hint && withoutAwsCommands(options.hint)
     this.brief = options.brief
     this.concerns = options.concerns
     this.places = options.places ?? []

@@ -1,3 +1,4 @@
+import { advice } from '../../runtime/advice.ts'
 import { step } from '../../runtime/next-step.ts'
 import { pluralize } from '../../runtime/pluralize.ts'
 import { PULL_REQUEST_PREFIX } from '../permissions/repository.ts'
@@ -90,7 +91,8 @@ function describeEnd(remains: Remains, now: number, command: string): string {
   const { why, commands = [], isProtection } = obstacle
   const refused = `A sweep can’t delete it${isProtection ? byAge : ''}`
   if (!why) return `${refused}. Fix the cause of the error, then run ${command}.`
-  return `${refused}, because ${why}. Fix that, then run ${command}${commands.length ? `:\n  ${commands.join('\n  ')}` : '.'}`
+  const lift = advice({ aws: commands.map((one) => `\n  ${one}`).join(''), local: '' })
+  return `${refused}, because ${why}. Fix that, then run ${command}${lift ? `:${lift}` : '.'}`
 }
 
 /** After a failure nothing is promised: the sweep's role may lack the same permission. */

@@ -1,3 +1,4 @@
+import { advice, withoutAwsCommands } from '../../runtime/advice.ts'
 import { code, plain, table } from '../../runtime/markdown-table.ts'
 import { pluralize } from '../../runtime/pluralize.ts'
 import { usdText } from '../price/price.ts'
@@ -72,7 +73,9 @@ export const doubtWarnings = (all: readonly Doubtful[]): string[] =>
   [...new Set(all.map(({ why }) => why))].map((why) => {
     const some = all.filter((one) => one.why === why)
     const commands = some.map(({ command }) => `\n  ${command}`).join('')
-    return `not deleted (${describeCost(some)}): ${some.map(({ name }) => name).join(', ')}. ${why} To delete what nobody needs:${commands}`
+    return withoutAwsCommands(
+      `not deleted (${describeCost(some)}): ${some.map(({ name }) => name).join(', ')}. ${why} To delete what nobody needs:${commands}`,
+    )
   })
 
 /** For a job's summary. Anybody can write names and tags, so they must not become markup. */
@@ -83,7 +86,7 @@ export const doubtMarkdown = (some: readonly Doubtful[]): string =>
       ['cluster', 'resource', 'why it stays', 'cost', 'to delete it'],
       some.map((one) => [
         ...[one.cluster, `${one.kind} ${one.name}`, one.why, describeCost([one])].map(plain),
-        code(one.command),
+        advice({ aws: code(one.command), local: 'it ends with this job' }),
       ]),
     ),
   ].join('\n\n')

@@ -1,6 +1,9 @@
 import { afterEach, expect, test } from '@jest/globals'
 import { changeOf, findCause, KNOWN_MESSAGES } from '../../../src/decisions/failures/causes.ts'
+import { doubtWarnings } from '../../../src/decisions/state/doubt.ts'
+import { liftHint } from '../../../src/platform/aws/instance-protection.ts'
 import { isLogBrief, useLocalAdvice } from '../../../src/runtime/advice.ts'
+import { UserError } from '../../../src/runtime/errors.ts'
 
 afterEach(() => useLocalAdvice(false))
 
@@ -32,4 +35,31 @@ test('a kernel that is too new for Cilium has a cause', () => {
     cause: expect.stringContaining('Linux 7.2'),
     change: expect.stringContaining('rke2-version'),
   })
+})
+
+test.each([
+  ['Check the name of the bucket. To create one: aws s3 mb s3://NAME', 'Check the name of the bucket.'],
+  [
+    'They stay. To see them: aws s3api list-object-versions --bucket a.b. Move them.',
+    'They stay. Move them.',
+  ],
+  ['Fix it.\n  kubectl get pods\n  aws ec2 describe-subnets', 'Fix it.\n  kubectl get pods'],
+  [
+    liftHint(['aws elbv2 modify-it', 'for id in a b; do aws ec2 modify-it; done']),
+    expect.stringMatching(/^The nodes/),
+  ],
+  [
+    'Check aws-region. cloud-provider: aws would serve them. See:',
+    'Check aws-region. cloud-provider: aws would serve them. See:',
+  ],
+])('on the runner, %j has no command for the real AWS', (hint, onRunner) => {
+  expect(new UserError('failed', { hint }).hint).toBe(hint)
+  useLocalAdvice(true)
+  expect(new UserError('failed', { hint }).hint).toEqual(onRunner)
+})
+
+test('on the runner, a resource in doubt is named without a command for the real AWS', () => {
+  useLocalAdvice(true)
+  const volume = { kind: 'volume', name: 'vol-1', why: 'It has no tag.', command: 'aws ec2 delete-volume' }
+  expect(doubtWarnings([volume])).toEqual([expect.stringMatching(/vol-1\. It has no tag\.$/)])
 })
