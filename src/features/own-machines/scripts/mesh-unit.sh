@@ -19,7 +19,7 @@ Before=rke2-server.service rke2-agent.service
 [Service]
 Type=oneshot
 RemainAfterExit=yes
-ExecStart=/bin/sh -c '$delete; $DELETE_GUARDS; ip -batch $guards; ${add}true'
+ExecStart=/bin/sh -c '$delete; $DELETE_GUARDS; xargs -L1 ip <$guards && ${add}true'
 ExecStart=/bin/sh -c 'for try in \$(seq 90); do ip -o address show to $1 | grep -q . && exit 0; sleep 1; done; exit 1'
 ExecStop=/bin/sh -c '$delete'
 

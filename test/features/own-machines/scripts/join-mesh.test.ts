@@ -208,3 +208,19 @@ test('an upgrade says why a node has lost its address', () => {
   enter(['sh', '-c', 'mkdir -p /etc/rancher/rke2; echo "node-ip: 100.64.0.7" >/etc/rancher/rke2/config.yaml'])
   expect(run(routeMesh('10.42.0.0/16', ['100.64.0.7'])).stdout).toContain('has expired')
 })
+
+test.each([
+  ['nothing', '0'],
+  ['*mesh/routes|*100.64.0.8*', expect.not.stringMatching(/^0$/)],
+])('the unit fails only if a node’s route can’t be added: ip refuses %s', (refused, status) => {
+  const { run, enter, writeState } = createMachine({
+    tailscale: TAILSCALE,
+    // Changes in /etc don't outlast a script.
+    systemctl: 'cp /etc/systemd/system/rke2-action-mesh.service /var/lib/unit',
+    ip: `case "$*" in ${refused}) exit 2 ;; esac`,
+  })
+  writeState('login', 'Running')
+  expect(run(routeMesh('10.42.0.0/16', ['100.64.0.7', '100.64.0.8'])).answer).toEqual({})
+  const start = 'eval "$(sed -n "s/^ExecStart=//p" /var/lib/unit | head -1)"; echo $?'
+  expect(enter(['sh', '-c', start]).stdout.trim()).toEqual(status)
+})
