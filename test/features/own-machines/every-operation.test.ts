@@ -68,3 +68,9 @@ test('a restore checks the machines before it installs anything', async () => {
   expect(result).toFailWith('machines-unsuitable', 'the kubelet of v1.35.4+rke2r1')
   expect(result.calls.join()).not.toMatch(CHANGES)
 })
+
+test('scale removes a machine that the check would refuse', async () => {
+  const { account, ok } = await aSite('--servers 1 --agents 2', ['server-1', 'agent-1', 'agent-2'])
+  account.amend('check-machine', () => ({ clock: 40 }))
+  await ok('scale site --agents 1 --confirm site')
+})
