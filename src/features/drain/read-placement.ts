@@ -5,13 +5,14 @@ import type { ClusterNode } from '../../decisions/state/nodes.ts'
 import { readFileParts } from '../../platform/nodes/file-parts.ts'
 import type { NodeAddress } from '../../platform/nodes/node-runner.ts'
 import { parseNodeJson, unpack } from '../../platform/nodes/node-text.ts'
+import { steadyNow } from '../../runtime/clock.ts'
 import { messageOf, UserError } from '../../runtime/errors.ts'
 import { shorten } from '../../runtime/name-ranges.ts'
 import { thisStep } from '../../runtime/next-step.ts'
 import { type Probe, waitFor } from '../../runtime/wait-for.ts'
 import { placementPart } from './drain-scripts.ts'
 import { type Placement, placementSchema } from './placement.ts'
-import { missingWorkloads, type ReadyWorkloads, readyWorkloads } from './ready-workloads.ts'
+import { missingWorkloads, type ReadyWorkloads, readyWorkloads, watchWorkloads } from './ready-workloads.ts'
 
 export type Reader = Pick<Context, 'runner' | 'clock' | 'log' | 'signal'>
 
@@ -60,24 +61,30 @@ export const readWorkloads = async (context: Context, readyServer: ClusterNode):
  * Waits until the workloads that were ready before are ready again.
  * @param after what has happened since, as a noun phrase: "the restart of a-agent-1"
  * @param advice a sentence that is added to the hint
- * @throws UserError with their names after `timeout`
+ * @throws UserError with their names after `timeout`, or sooner if all of them keep failing
  */
 export function awaitWorkloads(
   context: Context,
   before: ReadyWorkloads,
   { readyServer, after, advice = '' }: { readyServer: ClusterNode; after: string; advice?: string },
 ): Promise<Placement> {
+  const isStuck = watchWorkloads(before)
+  const notReady = (message: string) =>
+    new UserError(message, {
+      code: 'workloads-not-ready',
+      hint: `kubectl describe pod shows why a pod is not ready. Fix these workloads, then run ${thisStep()} again.${advice && ` ${advice}`}`,
+    })
   return awaitWithinTimeout(context, {
     what: `the workloads that were ready before ${after}`,
     probe: async (_, own) => {
       const read = await probePlacement(own, readyServer)
-      const missing = 'done' in read ? missingWorkloads(before, read.done) : []
-      return missing.length ? { notYet: shorten(missing, 10) } : read
+      if (!('done' in read)) return read
+      const missing = shorten(missingWorkloads(before, read.done), 10)
+      if (isStuck(read.done, steadyNow(context.clock)))
+        throw notReady(`workloads keep failing after ${after}: ${missing}`)
+      return missing ? { notYet: missing } : read
     },
     timeoutError: (missing) =>
-      new UserError(`workloads are still not ready ${context.spec.timeout} s after ${after}: ${missing}`, {
-        code: 'workloads-not-ready',
-        hint: `kubectl describe pod shows why a pod is not ready. Fix these workloads, then run ${thisStep()} again.${advice && ` ${advice}`}`,
-      }),
+      notReady(`workloads are still not ready ${context.spec.timeout} s after ${after}: ${missing}`),
   })
 }

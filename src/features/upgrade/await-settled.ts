@@ -1,6 +1,7 @@
 import type { Context } from '../../context/context.ts'
 import { awaitWithinTimeout } from '../../context/retry-until-visible.ts'
-import { type Crash, watchCrashes } from '../../decisions/failures/crash-loop.ts'
+import { BACK_OFF_SECONDS, watchLasting } from '../../decisions/failures/back-off.ts'
+import { watchCrashes } from '../../decisions/failures/crash-loop.ts'
 import { type ClusterNode, nodeNamesOf } from '../../decisions/state/nodes.ts'
 import { awaitRegistered } from '../../phases/nodes/await-agents.ts'
 import { awaitJoined, isDown, isUp, probeServers } from '../../phases/nodes/await-nodes.ts'
@@ -8,23 +9,42 @@ import { runOnServer } from '../../phases/nodes/nodes-by-name.ts'
 import { throwIfAwsTrouble } from '../../platform/aws/aws-trouble.ts'
 import { startAdvice } from '../../platform/machines/start-advice.ts'
 import { answersOf, crashFailure } from '../../platform/nodes/node-failure.ts'
+import { redactSecrets } from '../../platform/nodes/redact-secrets.ts'
 import { runningNodes } from '../../platform/nodes/running-nodes.ts'
 import { allOf } from '../../runtime/all-of.ts'
+import { steadyNow } from '../../runtime/clock.ts'
 import { UserError } from '../../runtime/errors.ts'
 import { formatNames, listNames } from '../../runtime/name-ranges.ts'
-import { step } from '../../runtime/next-step.ts'
+import { step, thisStep } from '../../runtime/next-step.ts'
 import type { RunningNode } from './upgrade-plan.ts'
-import { awaitRestarted, awaitSettled } from './upgrade-scripts.ts'
+import { awaitRestarted, awaitSettled, type Settled } from './upgrade-scripts.ts'
+
+const pullFailure = ({ pod, image, why }: Settled['unpulled'][number]) =>
+  new UserError(
+    redactSecrets(`${pod} has failed to pull ${image} for ${BACK_OFF_SECONDS / 60} minutes: ${why}`),
+    {
+      code: 'image-not-pulled',
+      concerns: ['containerd'],
+      hint: `Check that the node reaches the image’s registry, or a mirror that has it. Then run ${thisStep()} again.`,
+    },
+  )
 
 /** Options for `runOnServer`, for a wait that ends when a failure repeats unchanged, and at the latest after `timeout`. */
-function waitOf({ spec }: Context, what: string, readyServer: ClusterNode) {
+function waitOf({ spec, clock }: Context, what: string, readyServer: ClusterNode) {
   const findCertain = watchCrashes()
+  const findLasting = watchLasting()
   return {
     what,
     readyServer,
-    assertMayFinish({ crashes }: { crashes: readonly Crash[] }) {
+    assertMayFinish({ crashes, unpulled }: Settled) {
       const [crash] = findCertain(crashes)
       if (crash) throw crashFailure(crash)
+      const lasting = findLasting(
+        unpulled.map(({ pod }) => pod),
+        steadyNow(clock),
+      )
+      const pull = unpulled.find(({ pod }) => lasting.includes(pod))
+      if (pull) throw pullFailure(pull)
     },
     timeoutError: (missing: string) =>
       new UserError(`after ${spec.timeout} s: ${missing}`, {

@@ -105,7 +105,9 @@ const settledAnswer = z.object({
   /** Empty once all is well. */
   missing: z.string(),
   crashes: crashList,
+  unpulled: z.array(z.object({ pod: z.string(), image: z.string(), why: z.string() })).default([]),
 })
+export type Settled = z.output<typeof settledAnswer>
 
 /** Waits until these nodes run a version and are Ready, with their control plane, for at most `withinSeconds`. Runs on a server. */
 export const awaitRestarted = (options: {

@@ -79,6 +79,46 @@ test('an upgrade stops after a server whose restart has cost a workload its pods
   expect(result).toFailWith('workloads-not-ready', /shop-server-1: .*default\/web.* 0 of 1/)
 })
 
+/** An upgrade after whose restart the first pod is not ready. `change` gets the pods and the seconds since the first look at them. */
+async function upgradeWhile(change: (pods: object[], seconds: number) => void) {
+  const pods = [web(1), web(1, { workload: 'StatefulSet default/db' })]
+  const { run, account } = await withWorkloads(ONE, { pods })
+  const read = account.scripts['read-placement']
+  let first: number | undefined
+  let seconds = 0
+  account.scripts['read-placement'] = (on) => {
+    if (account.sent.some(({ name }) => name === 'upgrade-rke2')) {
+      first ??= on.now
+      seconds = (on.now - first) / 1000
+      change(pods, seconds)
+    }
+    return read(on)
+  }
+  return { result: await run('upgrade shop --restart'), seconds }
+}
+
+const crashing = (seconds: number) => ({
+  ready: false,
+  failure: seconds % 100 < 20 ? '' : 'CrashLoopBackOff',
+})
+
+test.each([
+  ['keeps crashing', crashing],
+  ['can’t pull its image', () => ({ ready: false, failure: 'ImagePullBackOff' })],
+])('an upgrade does not wait for its timeout for a workload that %s', async (_, state) => {
+  const { result, seconds } = await upgradeWhile(([pod], since) => Object.assign(pod, state(since)))
+  expect(result).toFailWith('workloads-not-ready', /default\/web.* 0 of 1/)
+  expect(Math.round(seconds / 60)).toBe(6)
+})
+
+test('a workload may crash while its database starts, and until the kubelet tries again', async () => {
+  const { result } = await upgradeWhile(([app, db], seconds) => {
+    Object.assign(db, { ready: seconds > 600 })
+    Object.assign(app, seconds > 900 ? { ready: true, failure: '' } : crashing(seconds))
+  })
+  expect(result.exitCode).toBe(0)
+})
+
 test('the agent with a volume is upgraded first and keeps its pods, and the other is drained for drain-timeout', async () => {
   const workloads = { pods: [web(1), web(2), database(2)], volumes: [volume(2)] }
   const { run, account } = await withWorkloads(TWO, workloads)

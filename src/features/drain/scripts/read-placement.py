@@ -63,12 +63,20 @@ def workload_of(metadata: kube.Object) -> str:
     return f'{kind} {metadata["namespace"]}/{name}'
 
 
+def waiting_reason(container: kube.Object) -> str:
+    """A container may show as terminated during its back-off."""
+    state = container.get('state', {})
+    if state.get('terminated', {}).get('exitCode') and container.get('restartCount'):
+        return 'CrashLoopBackOff'
+    return str(state.get('waiting', {}).get('reason', ''))
+
+
 def failure_of(pod: kube.Object) -> str:
     """Why a pod does not start; empty if it runs or is starting."""
     scheduled = kube.condition(pod, 'PodScheduled')
     if scheduled.get('status') == 'False':
         return str(scheduled.get('message') or 'not scheduled')[:200]
-    reasons = [one.get('state', {}).get('waiting', {}).get('reason') for one in kube.container_statuses(pod)]
+    reasons = map(waiting_reason, kube.container_statuses(pod))
     return next((reason for reason in reasons if reason and reason not in STARTING), '')
 
 

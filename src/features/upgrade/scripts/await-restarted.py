@@ -44,5 +44,5 @@ def missing_static_pods() -> list[str]:
 wait.answer_missing(
     lambda: missing_nodes() or missing_static_pods(),
     looks=2,
-    find_crashes=lambda: pods.crashes(unready_static_pods()),
+    find_failures=lambda: pods.failures(unready_static_pods()),
 )

@@ -129,13 +129,14 @@ def missing_releases() -> list[str]:
     return missing_jobs() or failed_releases()
 
 
-def find_crashes() -> list[kube.Object]:
+def find_failures() -> dict[str, list[kube.Object]]:
     """A chart's failures count only once all servers have the version."""
     if servers_differ():
-        return pods.crashes(cilium_pods())
-    crashes = pods.crashes([*cilium_pods(), *(pod for job in unfinished_jobs() for pod in pods_of(job))])
-    named = {crash['name'] for crash in crashes}
-    return crashes + [crash for crash in releases.crashes() if crash['name'] not in named]
+        return pods.failures(cilium_pods())
+    found = pods.failures([*cilium_pods(), *(pod for job in unfinished_jobs() for pod in pods_of(job))])
+    named = {crash['name'] for crash in found['crashes']}
+    found['crashes'] += [crash for crash in releases.crashes() if crash['name'] not in named]
+    return found
 
 
 if node.setting('RETRY') == 'true':
@@ -146,5 +147,5 @@ if node.setting('RETRY') == 'true':
         print(f'no Job is retried early: {error}')
 # A job begins shortly after its chart has changed, so one look is not enough.
 wait.answer_missing(
-    lambda: missing_chart() or missing_releases() or missing_cilium(), looks=3, find_crashes=find_crashes
+    lambda: missing_chart() or missing_releases() or missing_cilium(), looks=3, find_failures=find_failures
 )

@@ -208,3 +208,18 @@ def crashes(pods: list[kube.Object]) -> list[kube.Object]:
         for name, (runs, pod, one, end) in sorted(found.items(), key=lambda pair: -pair[1][0])[:3]
         if not probe_kill(pod, one['name'], end)
     ]
+
+
+def failures(pods: list[kube.Object]) -> dict[str, list[kube.Object]]:
+    """Their crashes, and the first image that can't be pulled. An answer has little room."""
+    unpulled = [
+        {
+            'pod': f'{pod["metadata"]["name"]} on {pod["spec"].get("nodeName")}',
+            'image': one['image'][-120:],
+            'why': one['state']['waiting'].get('message', '')[-200:],
+        }
+        for pod in pods
+        for one in kube.container_statuses(pod)
+        if one.get('state', {}).get('waiting', {}).get('reason') in pulls.UNPULLED
+    ]
+    return {'crashes': crashes(pods), 'unpulled': unpulled[:1]}

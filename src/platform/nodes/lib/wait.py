@@ -25,12 +25,12 @@ def poll(probe: Callable[[], State], is_done: Callable[[State], object], pause: 
 def answer_missing(
     find_missing: Callable[[], list[str]],
     looks: int = 1,
-    find_crashes: Callable[[], list[kube.Object]] = list,
+    find_failures: Callable[[], dict[str, list[kube.Object]]] = dict,
 ) -> None:
     """Answers with what is still missing after the WITHIN seconds of the settings.
 
     The answer is empty as soon as nothing was missing in this many looks in a row, a second apart.
-    Otherwise it also has the first two of `find_crashes`, if there are any.
+    Otherwise it also has the first two of each kind in `find_failures`, if there are any.
     """
     deadline = time.monotonic() + int(node.setting('WITHIN'))
     calm = 0
@@ -43,8 +43,8 @@ def answer_missing(
         if calm == looks or (missing and time.monotonic() >= deadline):
             answer: kube.Object = {'missing': ', '.join(missing[:3])[:1200]}
             with suppress(kube.KubeError):
-                crashes = find_crashes()[:2] if missing else []
-                answer.update({'crashes': crashes} if crashes else {})
+                failures = find_failures() if missing else {}
+                answer.update({kind: found[:2] for kind, found in failures.items() if found})
             node.answer(answer)
             return
         time.sleep(1)

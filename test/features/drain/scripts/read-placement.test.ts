@@ -129,3 +129,14 @@ test('directories of volumes are told apart as missing, empty and in use', () =>
     empty: [2],
   })
 })
+
+test('a container that has ended again counts as crashing, unless it has succeeded', async () => {
+  const ended = (name: string, exitCode: number, restartCount: number) => ({
+    metadata: metadata(name),
+    spec: { containers: [] },
+    status: { containerStatuses: [{ restartCount, state: { terminated: { exitCode } } }] },
+  })
+  const pods = [ended('a', 1, 2), ended('b', 0, 2), ended('c', 1, 0)]
+  const { done } = await read({ '/api/v1/nodes': [], '/api/v1/pods': pods })
+  expect(done.pods.map(({ failure }) => failure)).toEqual(['CrashLoopBackOff', '', ''])
+})

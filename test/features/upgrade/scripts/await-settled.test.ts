@@ -191,3 +191,29 @@ test.each([
   const { run } = apiWith({ ...calm, ...failingJob(2), ...state })
   expect(run(awaitSettled({ retries: false, withinSeconds: 0 })).answer.crashes).toEqual(crashes)
 })
+
+const unpulledPod = (name) => ({
+  metadata: { name },
+  spec: { nodeName: 'a-server-1' },
+  status: {
+    containerStatuses: [
+      {
+        name: 'main',
+        image: 'mirror/a:v2',
+        state: { waiting: { reason: 'ErrImagePull', message: 'not found' } },
+      },
+    ],
+  },
+})
+
+test.each([
+  ['cilium', `${PODS}k8s-app%3Dcilium`, awaitSettled({ retries: false, withinSeconds: 0 })],
+  ['kube-scheduler', STATIC, awaitRestarted({ names: ['a-server-1'], version: NEW, withinSeconds: 0 })],
+])('the answer has the crashes and the failed pulls of %s', (name, path, script) => {
+  const state = { ...calm, [NODES]: { items: [node('a-server-1', NEW)] }, [CILIUM]: daemons(1) }
+  const items = [crashed(name, 'a-server-1', 2), unpulledPod(`${name}-y`)]
+  expect(apiWith({ ...state, [path]: { items } }).run(script).answer).toMatchObject({
+    crashes: [{ name, runs: 3, reason: expect.stringContaining('do not match') }],
+    unpulled: [{ pod: `${name}-y on a-server-1`, image: 'mirror/a:v2', why: 'not found' }],
+  })
+})
