@@ -64,7 +64,7 @@ async function createImageFromNewMachine(context: Context, { recipe, lifetime }:
   const [machine] = (await context.nodes()).servers
   if (!machine) throw new Error('the machine for the image does not exist')
   const { importImages, forgetMachine } = permitBaking(context, machine)
-  await installOn({ ...context, spec: exact }, [machine])
+  await installOn({ ...context, spec: exact }, [machine], { startsEtcd: false })
   if (recipe.imported) {
     log.info(`importing RKE2’s container images on ${machine.name}`)
     answersOf(await context.runner.run(importImages(), [machine]))

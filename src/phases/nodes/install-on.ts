@@ -17,11 +17,12 @@ import { setUpNodes } from './set-up-nodes.ts'
 /**
  * Installs RKE2 on nodes from the artifacts that they fetched at boot; nodes that have it are skipped. `wireguard` checks for
  * kernel support first. Only the step that starts the first server always knows whether Cilium encrypts.
+ * `startsEtcd` says that the servers start next, so that Cilium's images are held back until their kubelets run.
  */
 export async function installOn(
   context: Context,
   nodes: readonly ClusterNode[],
-  { wireguard = false }: { wireguard?: boolean } = {},
+  { wireguard = false, startsEtcd = true }: { wireguard?: boolean; startsEtcd?: boolean } = {},
 ): Promise<void> {
   const { runner, spec } = context
   const [first] = nodes
@@ -31,7 +32,15 @@ export async function installOn(
   await storeRegistries(context)
   // provision-nodes has done this, unless a workflow went on after its failure.
   await setUpNodes(context, nodes)
-  const script = installRke2({ version, artifactsUrl: artifactsUrl(spec.artifactUrl, version), wireguard })
+  const servers = nodes
+    .filter(({ role }) => startsEtcd && role === 'server')
+    .map(({ instanceId }) => instanceId)
+  const script = installRke2({
+    version,
+    artifactsUrl: artifactsUrl(spec.artifactUrl, version),
+    wireguard,
+    servers,
+  })
   answersOf(await runner.run(script, nodes))
 }
 

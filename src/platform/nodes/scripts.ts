@@ -99,13 +99,18 @@ export const releaseSettings = ({ version, artifactsUrl }: Release) => ({
 /**
  * Installs one exact version of RKE2, and downloads what the boot script has not downloaded yet. `artifactsUrl` is the URL of that
  * version. Fails early if the image can't work: it has another node's data, or no WireGuard although that is requested.
+ * `servers` has the instance IDs of the nodes that will start etcd.
  */
-export const installRke2 = ({ wireguard = false, ...release }: Release & { wireguard?: boolean }) =>
+export const installRke2 = ({
+  wireguard = false,
+  servers = [],
+  ...release
+}: Release & { wireguard?: boolean; servers?: readonly string[] }) =>
   defineScript({
     name: 'install-rke2',
     body: installRke2Body,
     answer: z.object({ version: z.string(), fresh: z.boolean() }),
-    settings: { ...releaseSettings(release), WIREGUARD: String(wireguard) },
+    settings: { ...releaseSettings(release), WIREGUARD: String(wireguard), SERVERS: servers.join(' ') },
     timeoutSeconds: 900,
   })
 

@@ -1,5 +1,6 @@
 # Decides which images RKE2 imports before it starts the kubelet (k3s, pkg/agent/containerd/watcher.go).
 source lib/detach.sh
+: "${SERVERS?}"
 
 # return_archive ARCHIVE: RKE2 watches the directory, and imports the archive while the kubelet starts etcd.
 return_archive() {
@@ -10,14 +11,14 @@ return_archive() {
   mv "$1.held" "$1"
 }
 
-# order_imports UNIT: an agent's first pods are Cilium's, so its kubelet must wait for all images. A server's first pod is etcd, which should
-# not wait for those of Cilium.
+# An agent's first pods are Cilium's, so its kubelet must wait for all images. A server's first pod is etcd, which should not wait for
+# those of Cilium. SERVERS has the instance IDs of the servers.
 order_imports() {
   local archive images=$RKE2_DATA/agent/images
   mkdir -p "$images"
   # Releases before December 2026 start the kubelet as soon as they begin with the last file, whatever that file is.
   touch "$images/9-start-kubelet"
-  [ "$1" = rke2-server ] || return 0
+  if [[ " $SERVERS " != *" $AWS_SSM_INSTANCE_ID "* ]] || pgrep -x kubelet >/dev/null; then return; fi
   for archive in "$images"/2-*-rke2-images-cilium.*.tar.zst; do
     if [ ! -e "$archive" ] || grep -qsF "\"$archive\"" "$images/.cache.json"; then continue; fi
     # The background process inherits the lock. If that process is killed, check_image_cache returns the archive.

@@ -1,6 +1,5 @@
 # Configures and starts RKE2.
 source lib/check-drop-ins.sh
-source lib/order-imports.sh
 source lib/prepare-machine.sh
 source lib/unit.sh
 source lib/write-config.sh
@@ -30,7 +29,6 @@ start_configured() {
   if ! is_started "$1"; then
     place_config
     note_environment "$1"
-    order_imports "$1"
     start_unit "$1"
   elif [ "${restarts:-0}" -gt 0 ] || is_config_new || is_environment_new "$1"; then
     await_start "$1"

@@ -134,3 +134,35 @@ test.each([
   node.beforeStart()
   expect([node.read(CACHE), node.files('.txt')]).toEqual(['', []])
 })
+
+/** The machine is this instance. */
+const AS_SERVER = installRke2({ ...release(OLD), servers: ['i-0aaaaaaaaaaaaaaaa'] })
+const WAITING_FOR_KUBELET = { pgrep: 'cat "$FAKE/kubelet"', sleep: 'exec /usr/bin/sleep 0.1' }
+
+test('an agent’s kubelet waits for all images', () => {
+  const node = createNode(WAITING_FOR_KUBELET)
+  expect(node.files('.zst')).toHaveLength(2)
+  expect(node.has(`${IMAGES}/9-start-kubelet`)).toBe(true)
+})
+
+test('a server gets Cilium’s images only once its kubelet runs, so that etcd does not wait for them', () => {
+  const node = createNode(WAITING_FOR_KUBELET)
+  const [core, cilium] = node.files('.zst')
+  expect(node.run(AS_SERVER).code).toBe(0)
+  node.beforeStart()
+  expect(node.files('.zst')).toEqual([core])
+  node.writeState('kubelet', '42')
+  // The lock ends with the process that returns the archive.
+  node.enter(['bash', '-c', `{ exec 8<${IMAGES}/${cilium}.held; } 2>/dev/null && flock 8`])
+  expect(node.files('.zst')).toEqual([core, cilium])
+})
+
+test.each([
+  ['RKE2 has imported it, and would forget that', (node: Node) => node.importAll()],
+  ['the kubelet runs', (node: Node) => node.writeState('kubelet', '42')],
+])('a server keeps Cilium’s archive if %s', (_, prepare) => {
+  const node = createNode(WAITING_FOR_KUBELET)
+  prepare(node)
+  expect(node.run(AS_SERVER).code).toBe(0)
+  expect(node.files('.held')).toEqual([])
+})

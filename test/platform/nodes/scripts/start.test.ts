@@ -1,4 +1,4 @@
-import { readdirSync, statSync } from 'node:fs'
+import { statSync } from 'node:fs'
 import { expect, test } from '@jest/globals'
 import { commandLine } from '../../../../src/platform/nodes/script.ts'
 import {
@@ -124,38 +124,6 @@ test('without a profile the machine’s users and kernel settings stay', () => {
   const { run, calls } = unprepared()
   run(join)
   expect(calls()).not.toMatch(/sysctl|useradd/)
-})
-
-const IMAGES = '/var/lib/rancher/rke2/agent/images'
-const CORE = '1-v1-rke2-images-core.linux-amd64.tar.zst'
-const CILIUM = '2-v1-rke2-images-cilium.linux-amd64.tar.zst'
-
-/** Starts a node that has both archives, and lists the directory from which RKE2 imports them. */
-function startWithArchives(script, cache = '') {
-  const node = machine()
-  const lay = `mkdir -p ${IMAGES}; cd ${IMAGES}; touch ${CORE} ${CILIUM}; echo "$0" >.cache.json`
-  node.enter(['sh', '-c', lay, cache])
-  node.writeState('bin/pgrep', '#!/bin/sh\ncat "$FAKE/kubelet"')
-  node.enter(['chmod', '+x', `${node.home}/bin/pgrep`])
-  expect(node.run(script).answer).toEqual({ started: true })
-  return { ...node, files: () => readdirSync(node.disk(IMAGES)).filter((name) => name !== '.cache.json') }
-}
-
-test('an agent’s kubelet waits for all images', () => {
-  expect(startWithArchives(joinAgent(joining)).files()).toEqual([CORE, CILIUM, '9-start-kubelet'])
-})
-
-test('a server gets Cilium’s images only once its kubelet runs, so that etcd does not wait for them', () => {
-  const node = startWithArchives(join)
-  expect(node.files()).toEqual([CORE, `${CILIUM}.held`, '9-start-kubelet'])
-  node.writeState('kubelet', '42')
-  // The lock ends with the process that returns the archive.
-  node.enter(['sh', '-c', `cd ${IMAGES}; { exec 8<${CILIUM}.held; } 2>/dev/null && flock 8`])
-  expect(node.files()).toEqual([CORE, CILIUM, '9-start-kubelet'])
-})
-
-test('an archive that RKE2 has imported stays, or RKE2 would forget that', () => {
-  expect(startWithArchives(join, `{"${IMAGES}/${CILIUM}":{}}`).files()).toContain(CILIUM)
 })
 
 test('a server gets the directory for snapshots that its settings name', () => {
