@@ -40,7 +40,7 @@ export interface LeaseOptions {
   /** Whether this job cleans up after the others of its run. One that was lost between two steps has left its lease. */
   readonly isCleanup?: boolean
   /** Clients that skip an outage of Systems Manager, and what to do before waiting for its end. Not used once another holder is known. */
-  readonly duringOutage?: { readonly aws: LeaseContext['aws']; meanwhile(): Promise<void> }
+  readonly duringOutage?: { readonly aws: LeaseContext['aws']; meanwhile(): Promise<void> } | undefined
 }
 
 // AWS recommends to wait half a minute before a deleted parameter is created again.

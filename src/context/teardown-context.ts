@@ -15,6 +15,10 @@ export interface TeardownContext extends Waiter {
   readonly protect?: boolean | undefined
   /** Whether the cluster only existed for a job, so that even its volumes with the reclaim policy Retain are deleted. */
   readonly endsWithJob?: boolean
+  /** The ids of what an earlier post step of the job has proven to be the cluster's. */
+  readonly proven?: readonly string[] | undefined
+  /** Asked with those ids before a wait for a service that is down. @returns whether a later step finishes the deletion instead */
+  readonly postpone?: ((proven: string[]) => boolean) | undefined
   /** Shared by all searches before the deletion. It must have begun under the cluster's lease. */
   readonly scan?: RegionScan | undefined
 }

@@ -9,11 +9,13 @@ import {
 import { findObstacle } from '../actions/teardown/locks.ts'
 import { machines } from '../actions/teardown/machines.ts'
 import { type Attempt, findRemains, isCutOff, isKept } from '../actions/teardown/remains.ts'
+import { DeletionPostponed } from '../actions/teardown/teardown.ts'
 import { teardownUnderLease } from '../actions/teardown/teardown-under-lease.ts'
 import type { LeaseContext } from '../context/acquire-lease.ts'
 import type { ClusterRef, Context } from '../context/context.ts'
 import { permitExpiry } from '../context/destroy.ts'
 import { needingOnlyEc2 } from '../context/needing-only-ec2.ts'
+import type { TeardownContext } from '../context/teardown-context.ts'
 import { describeRemains, mayCostMoney } from '../decisions/failures/remaining-costs.ts'
 import type { ClusterSpec } from '../decisions/settings/spec.ts'
 import { viewOf } from '../decisions/state/cluster-view.ts'
@@ -33,13 +35,19 @@ import { describeError, JobFailure } from '../runtime/errors.ts'
 import { plain } from '../runtime/markdown-table.ts'
 import { step } from '../runtime/next-step.ts'
 
+interface JobDeletion extends Pick<TeardownContext, 'postpone' | 'proven'> {
+  readonly lease: LeaseContext
+  readonly record: JobRecord
+  readonly cancelled: boolean
+}
+
 /**
  * Deletes the cluster at the end of its job.
  * @throws JobFailure when something is left that costs money: nobody would notice in a green job. A cancelled job is not green anyway.
  */
 export async function deleteWithJob(
   context: Context<Pick<ClusterSpec, 'clusterName' | 'timeout'>>,
-  { lease, record, cancelled }: { lease: LeaseContext; record: JobRecord; cancelled: boolean },
+  { lease, record, cancelled, postpone, proven }: JobDeletion,
   io: Pick<ActionIo, 'summary' | 'isWholeJob' | 'state'>,
 ): Promise<void> {
   const { aws, spec, log } = context
@@ -57,12 +65,12 @@ export async function deleteWithJob(
     const { removed, residue, doubtful } = await teardownUnderLease(
       {
         ...lease,
-        ...{ aws, log, timeout },
+        ...{ aws, log, timeout, postpone, proven },
         reason: record.teardown === 'always' ? { because: 'named', by: 'teardown' } : { because: 'created' },
         onlyOwn: true,
         leavesRestToSweep: true,
       },
-      { onBusy: 'fail' },
+      { onBusy: 'fail', needsLease: hasOutlastedLease(record, context.clock.now()) },
     )
     if (doubtful.length) await io.summary(doubtMarkdown(doubtful))
     const doubt = doubtful.length ? `, but ${describeDoubt(doubtful)}` : ''
@@ -73,6 +81,8 @@ export async function deleteWithJob(
         complete: !doubtful.length,
       })
   } catch (error) {
+    if (error instanceof DeletionPostponed)
+      return log.info(`a later post step deletes the rest of ${cluster}, so that other clusters don’t wait`)
     const attempt = { error, before: await before }
     const { outlook, listing, costs } = await describeLeftovers(context, attempt, describeExpiry(record, io))
     if (isKept(error)) return log.notice(`${cluster} stays: ${error.message}. ${outlook}`)
@@ -85,6 +95,9 @@ export async function deleteWithJob(
     else log.warning(full, { type: 'deleted', cluster, complete: false })
   }
 }
+
+const hasOutlastedLease = ({ leasedUntil }: JobRecord, now: number): boolean =>
+  leasedUntil !== undefined && now > leasedUntil
 
 /**
  * Returns an outlook (what costs money, and until when), and a paragraph that lists the remaining resources.

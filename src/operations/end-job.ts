@@ -27,7 +27,8 @@ import { callerIdentity } from '../platform/aws/identity.ts'
 import { outagesOfRun } from '../platform/aws/outages.ts'
 import { warnIfSkipped } from '../platform/aws/skip-outages.ts'
 import { startCancelDeadline } from '../platform/github/cancel-deadline.ts'
-import { type JobRecord, states } from '../platform/github/job-files.ts'
+import { isPostponed, postponeDeletion, takePostponed, takeTurn } from '../platform/github/job-deletions.ts'
+import { type JobRecord, type PostponedDeletion, states } from '../platform/github/job-files.ts'
 import { allowRenewal, mayRenew } from '../platform/github/renew-credentials.ts'
 import { isByHand } from '../platform/github/run-identity.ts'
 import { stopProcess } from '../runtime/background-process.ts'
@@ -57,6 +58,43 @@ export async function endJob(
   const record = states.record.get(io)
   if (!record) return
   await takeOverFromStep(record, ended, io)
+  const mayDelete = !io.isWholeJob && record.teardown !== 'never'
+  const isFollowed = mayDelete && takeTurn(io.env, record.clusterName)
+  const postponed = mayDelete && !isFollowed ? takePostponed(io.env, record.clusterName) : []
+  const results = await Promise.allSettled([
+    endStep(record, { ...job, isFollowed }, io, undo),
+    ...postponed.map((one) => finishPostponed(one, job, io)),
+  ])
+  const errors = results.flatMap((one): unknown[] => (one.status === 'rejected' ? [one.reason] : []))
+  // Only a JobFailure fails the job.
+  const thrown = errors.find((error) => error instanceof JobFailure) ?? errors[0]
+  for (const error of errors.filter((one) => one !== thrown)) io.log.error(describeError(error))
+  if (errors.length) throw thrown
+}
+
+/** Deletes what the post step of another cluster has left to this one. */
+async function finishPostponed(
+  { record, proven }: PostponedDeletion,
+  job: JobEnding,
+  given: ActionIo<string>,
+): Promise<void> {
+  // The state of this step is about its own cluster.
+  const io = { ...given, state: { ...given.state, get: () => '' }, log: given.log.scoped('teardown') }
+  const lease = leaseContext(record, io)
+  try {
+    await deleteWithJob(openContext(record, io), { lease, record, proven, cancelled: isCancelled(job) }, io)
+  } finally {
+    await releaseJobLease(lease, record)
+  }
+}
+
+async function endStep(
+  record: JobRecord,
+  job: StepEnding,
+  io: ActionIo<string>,
+  undo?: (record: JobRecord) => Promise<void>,
+): Promise<void> {
+  const { ended } = job
   const lease = leaseContext(record, io)
   const failure = await awaitVerdict(job, io)
   // It needs only EC2, so it doesn't wait for the rest.
@@ -73,7 +111,7 @@ export async function endJob(
   } finally {
     // The next job may have the same address, so the lease goes last.
     openAddress = await closing
-    await releaseJobLease(lease, record)
+    if (!isPostponed(io.env, record.clusterName)) await releaseJobLease(lease, record)
     await stopRecorders(record.clusterName, io)
   }
   const jobFailure = openAddress ?? failure
@@ -103,6 +141,9 @@ async function releaseJobLease(lease: LeaseContext, { leavesLease, gotLease }: J
 
 type JobEnding = Pick<EndedJob, 'ended' | 'status'>
 
+/** `isFollowed` says whether a later post step may delete another cluster. */
+type StepEnding = JobEnding & { readonly isFollowed: boolean }
+
 /**
  * With `wait-for: nodes` the verdict comes now, before the cluster is deleted. A cancelled job has no time for it, and is not green anyway.
  * @returns why the job fails, if it does. That is logged already, as the deletion may fail too
@@ -125,14 +166,16 @@ async function awaitVerdict(job: JobEnding, io: ActionIo<string>): Promise<JobFa
 async function finishCluster(
   record: JobRecord,
   lease: LeaseContext,
-  { ended, status }: JobEnding,
+  { ended, status, isFollowed }: StepEnding,
   io: ActionIo<string>,
 ): Promise<void> {
   const job = { ...record, ended, keepOnFailure: record.hold !== undefined, status }
   const end = jobEnd(job)
   const log = io.log.scoped('teardown')
   const context = openContext(record, { ...io, log })
-  if (end === 'delete') return deleteWithJob(context, { lease, record, cancelled: isCancelled(job) }, io)
+  const postpone = (proven: string[]) => isFollowed && postponeDeletion(io.env, { record, proven })
+  if (end === 'delete')
+    return deleteWithJob(context, { lease, record, postpone, cancelled: isCancelled(job) }, io)
   if (!isByHand(context.run) && isFailedStart(record, status))
     await recordFailure(context).catch((error: unknown) =>
       log.info(`a cleanup job that is re-run alone will keep ${record.clusterName}: ${firstLineOf(error)}`),

@@ -21,6 +21,7 @@ import { askEarly } from '../phases/nodes/ask-early.ts'
 import { currentCloud } from '../platform/aws/cloud.ts'
 import { canFallBack } from '../platform/aws/fallback.ts'
 import { callerIdentity } from '../platform/aws/identity.ts'
+import { expectDeletion } from '../platform/github/job-deletions.ts'
 import type { JobRecord } from '../platform/github/job-files.ts'
 import { noteUse } from '../platform/github/job-records.ts'
 import { runUrl } from '../platform/github/run-url.ts'
@@ -179,12 +180,13 @@ async function prepareTeardown(
   const existedBefore = isAgeUnknown || changes?.progress !== 'new'
   if (!mayDelete || teardown === 'never') return { existedBefore, isAgeUnknown }
   if (!io.isWholeJob) noteUse(io.env, cluster, 'deletes')
-  const [{ account }, owner] = await Promise.all([callerIdentity(aws.sts), ownership(context)])
+  const [{ account, arn }, owner] = await Promise.all([callerIdentity(aws.sts), ownership(context)])
   const consequence =
     teardown === 'on-failure' && existedBefore
       ? `the cluster ${isAgeUnknown ? 'may have data' : 'already works'}, so teardown: on-failure will not delete it`
       : `teardown: ${teardown} now applies to the whole cluster`
   if (existedBefore || !isSameRun(owner, { run: run.id, repository: run.repository }))
     log.notice(`${cluster} was created by ${runUrl(owner)}, and this run takes it over: ${consequence}`)
+  if (!io.isWholeJob) expectDeletion(io.env, cluster, arn)
   return { existedBefore, isAgeUnknown, teardown, account, machines }
 }

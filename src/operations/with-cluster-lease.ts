@@ -37,6 +37,7 @@ export async function withClusterLease<Result>(
     return await withLease(lease, { onBusy, timeout, idleSeconds, shared }, async (signal) => {
       const context = openContext(spec, { ...io, signal })
       note({ gotLease: true, reached: context.aws.policy.outages.reached.all() })
+      if (idleSeconds) note({ leasedUntil: io.clock.now() + idleSeconds * 1000 })
       // The post step has to release the lease, also after the job's credentials have expired.
       if (hasIdentityToken(io.env)) {
         const caller = await callerIdentity(skipOutages(context.aws, ['sts']).sts).catch(ignoreSkipped)

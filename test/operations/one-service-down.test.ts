@@ -6,30 +6,10 @@ import {
   addNetworkService,
   siteOfShop,
 } from '../phases/services.ts'
-import { countResources, injectOutage, type Outage } from '../sequences/outages.ts'
-import { start } from './running.ts'
+import { countResources } from '../sequences/outages.ts'
+import { DAY, ELB, JOB, secondsOf, setUp, UP } from './outage-setup.ts'
 
-const SHOP = 'shop --servers 1 --agents 1 --min-zones 1 --checks api --ttl 1d'
-const UP = `up ${SHOP}`
-const JOB = `uses cluster ${SHOP} --api-access none`
 const OPEN = '--allowed-cidrs runner --address-url http://mock.test/address/198.51.100.7'
-const ELB = 'elasticloadbalancing'
-const DAY = 86_400
-
-/** A play whose calls all pass through the retry policy once an outage is set up. */
-async function setUp(...lines: string[]) {
-  let isSent = false
-  const played = await start({ sendsAll: () => isSent })
-  for (const line of lines) await played.ok(line)
-  const outage = (options: Partial<Outage>) => {
-    isSent = true
-    return injectOutage(played, { at: 0, seconds: 600, failure: 'status', ...options })
-  }
-  const isOpen = () => JSON.stringify([...played.world.securityGroups.values()]).includes('198.51.100.7')
-  return { ...played, outage, isOpen }
-}
-
-const secondsOf = ({ startedAt, endedAt }) => (endedAt - startedAt) / 1000
 
 test.each([ELB, 'iam', 'ssm'] as const)(
   'down terminates the machines while %s is down, and deletes the rest afterwards',

@@ -15,6 +15,7 @@ import { resourceIds } from './kind.ts'
 import { assertUnlocked, terminateUnchecked } from './locks.ts'
 import { recordDeletion } from './record-deletion.ts'
 import { removeAll } from './remove-all.ts'
+import { withoutRetained } from './retained-volumes.ts'
 import { findScope, type Scope } from './scope.ts'
 import { untaggedVolumes } from './untagged-volumes.ts'
 
@@ -64,14 +65,18 @@ export async function beginDeletion(
 /** Waits for the service that `beginDeletion` went without, and does what needed it. */
 export async function catchUp(context: Permitted, begun: BegunDeletion): Promise<BegunDeletion> {
   await handBack(context)
-  const { retained = [], search, startedAt, unanswered } = begun.scope
+  const { retained: earlier = [], startedAt, unanswered } = begun.scope
   const found = await findScope({ ...context, scan: newScan() }, undefined, provenIds(begun.scope))
-  // Which volumes stay was decided while the cluster could still be asked.
+  // Most volumes were decided while the cluster could still be asked. Others may be proven only now.
+  const decided = resourceIds(begun.scope.ours)
+  const ours = found.ours.filter(({ id }) => !decided.includes(id))
+  const retained = [...earlier, ...((await withoutRetained(context, { ...found, ours })).retained ?? [])]
+  const except = resourceIds(retained)
   const scope = {
     ...found,
     ...{ retained, startedAt: startedAt ?? found.startedAt, unanswered: unanswered ?? found.unanswered },
-    search: { ...found.search, except: search.except ?? [] },
-    spared: found.spared.filter(({ id }) => !search.except?.includes(id)),
+    search: { ...found.search, except },
+    spared: found.spared.filter(({ id }) => !except.includes(id)),
   }
   const { foreign, ...rest } = await inspectAndRecord(context, scope)
   const more = foreign.filter(({ id }) => !resourceIds(begun.foreign).includes(id))

@@ -4,8 +4,13 @@ import { needingOnlyEc2 } from '../../context/needing-only-ec2.ts'
 import { withLease } from '../../context/with-lease.ts'
 import type { AwsClients } from '../../platform/aws/clients.ts'
 import { firstLineOf } from '../../runtime/errors.ts'
-import { finishTeardown, type Teardown } from './teardown.ts'
+import { DeletionPostponed, finishTeardown, type Teardown } from './teardown.ts'
 import { beginUnlessKept, type RunTeardown, teardownUnlessKept } from './teardown-unless-kept.ts'
+
+interface Options extends Pick<LeaseOptions, 'onBusy' | 'isCleanup'> {
+  /** Whether even the machines wait for the lease, because another run may have taken the cluster over. */
+  readonly needsLease?: boolean
+}
 
 /**
  * Runs `teardownUnlessKept` under the cluster's lease. While only Systems Manager is down there are no leases, and no other run can work
@@ -14,7 +19,7 @@ import { beginUnlessKept, type RunTeardown, teardownUnlessKept } from './teardow
  */
 export function teardownUnderLease(
   context: RunTeardown & LeaseContext,
-  options: Pick<LeaseOptions, 'onBusy' | 'isCleanup'>,
+  { needsLease, ...options }: Options,
   check?: (aws: AwsClients) => Promise<void>,
 ): Promise<Teardown> {
   const { cluster, log, timeout } = context
@@ -26,10 +31,12 @@ export function teardownUnderLease(
       early = await beginUnlessKept(context)
     } catch (error) {
       context.signal.throwIfAborted()
+      if (error instanceof DeletionPostponed) throw error
       log.info(`the deletion of ${cluster} has to wait for its lease: ${firstLineOf(error)}`)
     }
   }
-  const lease = { ...options, timeout, idleSeconds: 0, deletes: true, duringOutage: { aws, meanwhile } }
+  const duringOutage = needsLease ? undefined : { aws, meanwhile }
+  const lease = { ...options, timeout, idleSeconds: 0, deletes: true, duringOutage }
   return withLease(context, lease, async (signal) => {
     await check?.(context.aws)
     if (!early) return teardownUnlessKept({ ...context, signal })

@@ -39,18 +39,21 @@ export async function teardownUnlessKept(given: RunTeardown): Promise<Teardown> 
   const { cluster, dryRun, log, onlyOwn, keepExisting, run } = context
   // Outside of a workflow there is no earlier step that could hold the cluster.
   if (isByHand(run) && !onlyOwn && !keepExisting && !dryRun) return teardown(context)
-  const { found, reason } = await decideToKeep(context, needingOnlyEc2(context)).catch((error: unknown) => {
-    // Only the service that is down can tell whose cluster this is.
-    if (failuresOf(error).some(isSkipped)) return decideToKeep(context, context.aws)
-    throw error
-  })
+  const { reason, ...listing } = await decideToKeep(context, needingOnlyEc2(context)).catch(
+    (error: unknown) => {
+      // Only the service that is down can tell whose cluster this is.
+      if (failuresOf(error).some(isSkipped)) return decideToKeep(context, context.aws)
+      throw error
+    },
+  )
+  const { found } = listing
   if (reason !== undefined) {
     log.notice(
       `${cluster} stays: ${reason}. ${describeRemains(await findRemains(context), context.clock.now())}`,
     )
     return { residue: namesByKind(found), removed: {}, doubtful: [] }
   }
-  const permitted = await permit(context, found)
+  const permitted = await permit(context, listing)
   if (dryRun) {
     for (const lifecycle of LIFECYCLES) await lifecycle.planHandBack?.(context)
     return planTeardown(permitted)
@@ -61,20 +64,26 @@ export async function teardownUnlessKept(given: RunTeardown): Promise<Teardown> 
 /** The part of `teardownUnlessKept` that waits only for EC2. @returns undefined if the cluster is kept */
 export async function beginUnlessKept(given: RunTeardown) {
   const context = { ...given, scan: newScan() }
-  const { found, reason } = await decideToKeep(context, needingOnlyEc2(context))
+  const { reason, ...listing } = await decideToKeep(context, needingOnlyEc2(context))
   if (reason !== undefined) return undefined
-  const permitted = await permit(context, found)
+  const permitted = await permit(context, listing)
   return { permitted, begun: await beginTeardown(permitted) }
 }
 
 async function decideToKeep(context: RunTeardown, aws: AwsClients) {
   // A failed search must not stop the deletion of machines; teardown reports it.
   const { found, failedSearches } = await tryFindAll(aws, { cluster: context.cluster, scan: context.scan })
-  return { found, reason: holdReason(context, found) ?? ownerReason(context, found, failedSearches) }
+  const reason = holdReason(context, found) ?? ownerReason(context, found, failedSearches)
+  return { found, failedSearches, reason }
 }
 
-async function permit(context: RunTeardown, found: readonly Found[]): Promise<Permitted> {
-  const endsWithJob = context.leavesRestToSweep || isCreatedByWorkflow(context, found)
+interface Listing {
+  readonly found: readonly Found[]
+  readonly failedSearches: readonly FailedSearch[]
+}
+
+async function permit(context: RunTeardown, listing: Listing): Promise<Permitted> {
+  const endsWithJob = context.leavesRestToSweep || isCreatedByWorkflow(context, listing)
   return { ...context, endsWithJob, permit: await permitDeletion(context) }
 }
 
@@ -99,7 +108,9 @@ async function teardownExpired(context: Permitted, found: readonly Found[]): Pro
 }
 
 /** Whether this run of a workflow has created all of the cluster. On the command line, all runs have the same id. */
-function isCreatedByWorkflow({ cluster, run }: RunTeardown, found: readonly Found[]): boolean {
+function isCreatedByWorkflow({ cluster, run }: RunTeardown, { found, failedSearches }: Listing): boolean {
+  // Only the join token shows that another run has taken the cluster over.
+  if (failedSearches.some(({ kind }) => kind === parameters)) return false
   const { owners } = viewOf(cluster, found)
   const self = { run: run.id, repository: run.repository }
   return !isByHand(run) && owners.length > 0 && owners.every((owner) => isSameRun(owner, self))

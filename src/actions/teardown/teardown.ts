@@ -52,9 +52,16 @@ export async function teardown(given: TeardownContext | Permitted, onStart?: () 
   return finishTeardown(context, await beginTeardown(context, onStart))
 }
 
-/** The first half of `teardown`, which waits only for EC2. */
-export const beginTeardown = async (context: Permitted, onStart?: () => void): Promise<BegunDeletion> =>
-  beginDeletion(context, await fetchScope({ ...context, aws: needingOnlyEc2(context) }), onStart)
+/** Ends a deletion whose `postpone` has agreed. */
+export class DeletionPostponed extends Error {}
+
+/** The first half of `teardown`, which waits only for EC2. @throws DeletionPostponed */
+export async function beginTeardown(context: Permitted, onStart?: () => void): Promise<BegunDeletion> {
+  const scope = await fetchScope({ ...context, aws: needingOnlyEc2(context) })
+  const begun = await beginDeletion(context, scope, onStart)
+  if (begun.early && context.postpone?.(provenIds(scope))) throw new DeletionPostponed()
+  return begun
+}
 
 /** The second half of `teardown`. */
 export const finishTeardown = (context: Permitted, begun: BegunDeletion): Promise<Teardown> =>
@@ -69,7 +76,7 @@ export function warnAboutDoubtful(
 
 /** Decides what a deletion includes. Changes nothing. @throws UserError if EC2 doesn't list machines */
 export const fetchScope = async (context: TeardownContext): Promise<Scope> =>
-  withoutRetained(context, await findScope(context))
+  withoutRetained(context, await findScope(context, undefined, context.proven))
 
 /** What would stay in doubt after a deletion. Changes nothing, and never throws. */
 export async function planDoubtful(context: TeardownContext, scope: Scope): Promise<Doubtful[]> {

@@ -64,6 +64,53 @@ const jobCloud = z.object({ process: backgroundProcess, account })
 /** The local cloud that a step with `cloud: local` has started. */
 export type JobCloud = z.output<typeof jobCloud>
 
+/**
+ * What a step saves for its post step. The post step can't read the inputs again: by then another step may have deleted the `config` file,
+ * or switched to another region or account.
+ */
+const jobRecord = z.object({
+  clusterName: z.string(),
+  awsRegion: z.string(),
+  ttl: z.number(),
+  timeout: z.number(),
+  teardown: z.enum(['never', 'on-failure', 'always']),
+  hold: z.number().optional(),
+  /** Set if the post step explains a failed job: the namespaces whose logs it prints. */
+  logsOf: z.array(z.string()).optional(),
+  /** The AWS account of the cluster, when the post step may delete it. */
+  account: z.string().optional(),
+  /** The source of the machines, which decides whether a leftover cluster costs money. */
+  machines: z.enum(['ec2', 'own']).optional(),
+  /** Assumed again when the job's credentials have expired. */
+  role: z.object({ roleArn: z.string(), sessionName: z.string(), audience: z.string() }).optional(),
+  /** The job's id in leases. */
+  job: z.string().optional(),
+  /** The hosts from which AWS has answered the step, in case a later one empties the job's directory. */
+  reached: z.array(z.string()).optional(),
+  /** Whether the step got the lease, whatever became of its work. */
+  gotLease: z.boolean().optional(),
+  /** Until when no other run can take the lease, in milliseconds since the epoch. Missing for a command, whose cleanup follows at once. */
+  leasedUntil: z.number().optional(),
+  /** Whether the post step of an earlier step releases the lease. */
+  leavesLease: z.boolean().optional(),
+  /** Whether the step may have opened the cluster to the runner's address. */
+  allowsRunner: z.boolean().optional(),
+  /** The process of the step, which a cancellation may not reach. */
+  process: z.object({ pid: z.number(), mark: z.string() }),
+  /** See EndedJob for these three. */
+  heldLease: z.boolean(),
+  failed: z.boolean(),
+  existedBefore: z.boolean(),
+  /** Whether `existedBefore` is only assumed, because a server didn't answer. */
+  isAgeUnknown: z.boolean().optional(),
+})
+export type JobRecord = z.output<typeof jobRecord>
+
+/** `proven` has the ids of what Kubernetes has created for the cluster, which only its machines could prove. */
+const postponedDeletion = z.object({ record: jobRecord, proven: z.array(z.string()) })
+/** A deletion that has terminated the machines, and leaves the rest to a later post step. */
+export type PostponedDeletion = z.output<typeof postponedDeletion>
+
 /** Files, for the job's later steps and commands. */
 export const jobFiles = {
   clusters: jobFile('clusters.json', z.object({ clusters: z.array(jobCluster) })),
@@ -95,49 +142,18 @@ export const jobFiles = {
   reached: jobFile('reached.json', z.object({ hosts: z.array(z.string()) })),
   /** When the cleanup of a cancelled job stops waiting, in milliseconds since the epoch by the runner's clock. */
   cancelled: jobFile('cancelled.json', z.object({ deadline: z.number() })),
+  /** The clusters that post steps may delete: whose credentials each has, and whose post steps have begun. */
+  deletions: jobFile(
+    'deletions.json',
+    z.object({
+      callers: z.record(z.string(), z.string()),
+      ended: z.array(z.string()),
+      postponed: z.array(postponedDeletion),
+    }),
+  ),
   /** A cluster itself has failed, and not only what runs on it. */
   clusterFailed: jobFlag('cluster-failed'),
 }
-
-/**
- * What a step saves for its post step. The post step can't read the inputs again: by then another step may have deleted the `config` file,
- * or switched to another region or account.
- */
-const jobRecord = z.object({
-  clusterName: z.string(),
-  awsRegion: z.string(),
-  ttl: z.number(),
-  timeout: z.number(),
-  teardown: z.enum(['never', 'on-failure', 'always']),
-  hold: z.number().optional(),
-  /** Set if the post step explains a failed job: the namespaces whose logs it prints. */
-  logsOf: z.array(z.string()).optional(),
-  /** The AWS account of the cluster, when the post step may delete it. */
-  account: z.string().optional(),
-  /** The source of the machines, which decides whether a leftover cluster costs money. */
-  machines: z.enum(['ec2', 'own']).optional(),
-  /** Assumed again when the job's credentials have expired. */
-  role: z.object({ roleArn: z.string(), sessionName: z.string(), audience: z.string() }).optional(),
-  /** The job's id in leases. */
-  job: z.string().optional(),
-  /** The hosts from which AWS has answered the step, in case a later one empties the job's directory. */
-  reached: z.array(z.string()).optional(),
-  /** Whether the step got the lease, whatever became of its work. */
-  gotLease: z.boolean().optional(),
-  /** Whether the post step of an earlier step releases the lease. */
-  leavesLease: z.boolean().optional(),
-  /** Whether the step may have opened the cluster to the runner's address. */
-  allowsRunner: z.boolean().optional(),
-  /** The process of the step, which a cancellation may not reach. */
-  process: z.object({ pid: z.number(), mark: z.string() }),
-  /** See EndedJob for these three. */
-  heldLease: z.boolean(),
-  failed: z.boolean(),
-  existedBefore: z.boolean(),
-  /** Whether `existedBefore` is only assumed, because a server didn't answer. */
-  isAgeUnknown: z.boolean().optional(),
-})
-export type JobRecord = z.output<typeof jobRecord>
 
 /** States, for a step's own post step. runtime/main.ts adds whether the step has ended by itself. */
 export const states = {
