@@ -1,14 +1,16 @@
 import type { ClusterSpec } from '../decisions/settings/spec.ts'
 import { clusterNodes } from '../decisions/state/nodes.ts'
+import { findPair } from '../features/own-machines/pair.ts'
 import { type AwsClients, awsClients } from '../platform/aws/clients.ts'
 import { currentCloud } from '../platform/aws/cloud.ts'
 import { credentialHint, regionHint } from '../platform/aws/credential-hints.ts'
 import { callerIdentity, instanceOf } from '../platform/aws/identity.ts'
 import { outagesOfRun, TIMEOUT_SECONDS } from '../platform/aws/outages.ts'
+import { ignoreSkipped, skipOutages } from '../platform/aws/skip-outages.ts'
 import { findNlb } from '../platform/balancer/find-balancer.ts'
 import { runIdentity } from '../platform/github/run-identity.ts'
 import { ec2Machines } from '../platform/machines/ec2.ts'
-import { findBalancer, findMachines } from '../platform/machines/find-machines.ts'
+import { findMachines } from '../platform/machines/find-machines.ts'
 import { ssmRunner } from '../platform/nodes/ssm-runner.ts'
 import type { Clock } from '../runtime/clock.ts'
 import type { ActionIo } from '../runtime/define-action.ts'
@@ -67,16 +69,19 @@ export function openContext<Spec extends ContextSettings>(spec: Spec, io: Contex
 /**
  * Finds a cluster's machines and its load balancer. Phases and checks that ask at the same time share their calls.
  * @param isInEc2 spares the search for the user's own machines
+ * @param lacksNlb whether the settings rule out a network load balancer, so that its service is not worth waiting for
  */
 export function lookUpCluster(
   aws: AwsClients,
   cluster: string,
-  { isInEc2 = false } = {},
+  { isInEc2 = false, lacksNlb = false } = {},
 ): Pick<Context, 'nodes' | 'balancer'> {
   const nodes = shareCalls(async () =>
     clusterNodes(await (isInEc2 ? ec2Machines.find : findMachines)(aws, cluster)),
   )
-  const balancer = shareCalls(() => (isInEc2 ? findNlb : findBalancer)(aws, cluster))
+  const nlb = () =>
+    lacksNlb ? findNlb(skipOutages(aws, ['elb']), cluster).catch(ignoreSkipped) : findNlb(aws, cluster)
+  const balancer = shareCalls(async () => (await nlb()) ?? (isInEc2 ? undefined : findPair(aws, cluster)))
   return { nodes: () => nodes(aws), balancer: () => balancer(aws) }
 }
 

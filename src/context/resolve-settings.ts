@@ -34,6 +34,7 @@ import { step } from '../runtime/next-step.ts'
 import { findManifestsFaults } from './compare-manifests.ts'
 import type { Context } from './context.ts'
 import { inferSettings } from './infer-settings.ts'
+import { needingOnlyEc2 } from './needing-only-ec2.ts'
 import { lookUpCluster } from './open-context.ts'
 import { ownerTags } from './ownership.ts'
 import { readProgress, type StartProgress } from './progress.ts'
@@ -96,10 +97,11 @@ export async function resolveSettings(
   const givesAllSettings = 'servers' in chosen && inputs.includes('server-instance-type')
   const areLost = lost !== undefined && !lost.readBack && !givesAllSettings
   const isNew = creates && !exists && progress === 'new' && !sourceFor(own.settings).isInvited
+  const isRunning = exists && progress === 'started'
   const [running, applied, { stored: found, boundary }] = await Promise.all([
     withRunningVersions(context, nodes, { mayLackQuorum }),
     progress === 'started' ? askServers(context, nodes, findApplied()) : [],
-    withSetupDefaults(context, { stored: own, chosen, isNew, keepsRoles }),
+    withSetupDefaults(context, { stored: own, chosen, isNew, isRunning, keepsRoles }),
   ])
   const stored = withoutSettings(found, unused)
 
@@ -118,7 +120,6 @@ export async function resolveSettings(
     faults,
     ...changes
   } = lifetime.lifetime === 'unconfirmed' ? desiredSettings(stored, withoutTtl, situation) : asked
-  const isRunning = exists && progress === 'started'
   const refused = [
     ...faults,
     ...(await checkUnknownKeys({ ...running, spec: desired }, { chosen, restarts })),
@@ -141,10 +142,7 @@ export async function resolveSettings(
   const record = resolveApplied(spec, { text, registries: registries.former, nodes, progress })
   return {
     ...running,
-    ...(isNew &&
-      !sourceFor(spec).isInvited &&
-      !nodes.agents.length &&
-      lookUpCluster(aws, spec.clusterName, { isInEc2: true })),
+    ...narrowLookups({ aws, spec }, { isNew, nodes, former: exists ? stored.settings : spec }),
     spec,
     copy,
     changes: {
@@ -166,6 +164,16 @@ export async function resolveSettings(
       cilium: exists ? changedCiliumValues({ ...spec, ...ciliumBefore(stored.settings) }, spec) : [],
     },
   }
+}
+
+/** Lookups that spare the searches which the settings rule out; empty if there are none. */
+function narrowLookups(
+  { aws, spec }: Pick<Context, 'aws' | 'spec'>,
+  { isNew, nodes, former }: { isNew: boolean; nodes: ClusterNodes; former: { readonly balancer?: unknown } },
+) {
+  const isInEc2 = isNew && !sourceFor(spec).isInvited && !nodes.agents.length
+  const lacksNlb = spec.balancer !== 'nlb' && spec.balancer === former.balancer
+  return isInEc2 || lacksNlb ? lookUpCluster(aws, spec.clusterName, { isInEc2, lacksNlb }) : {}
 }
 
 /** The given keys that the release of the existing servers lacks, so that they are never stored. A release newer than our tables only gets a warning. */
@@ -209,12 +217,13 @@ function assertKeyInRegion(kmsKey: string | undefined, region: string): void {
 /** What a cluster has so far: its own settings, those recovered from its tags and nodes if none are stored, or those of the save that it is a copy of. */
 async function readStored(context: Context, chosen: KnownSettings, needsRoles: boolean) {
   const { aws, spec } = context
+  const forSurvey = needsRoles
+    ? needingOnlyEc2({ aws, cluster: spec.clusterName }, ['iam'])
+    : skipOutages(aws, ['iam'])
   const [text, nodes, { view }, recorded] = await Promise.all([
     readSettings(aws.ssm, spec.clusterName),
     context.nodes(),
-    surveyCluster(needsRoles ? aws : skipOutages(aws, ['iam']), spec.clusterName, {
-      forOthers: optionalClients(aws),
-    }),
+    surveyCluster(forSurvey, spec.clusterName, { forOthers: optionalClients(aws) }),
     readProgress(context),
   ])
   // A list of parameters may lack a new one.

@@ -1,6 +1,7 @@
 import type { KnownSettings, StoredSettings } from '../decisions/settings/kept-settings.ts'
 import { findSetup, findSetupKey } from '../platform/aws/find-setup.ts'
 import { ignoreSkipped, skipOutages } from '../platform/aws/skip-outages.ts'
+import { sourceFor } from '../platform/machines/find-machines.ts'
 import { UserError } from '../runtime/errors.ts'
 import { settingOf } from '../runtime/next-step.ts'
 import type { Context } from './context.ts'
@@ -10,6 +11,8 @@ interface Run {
   readonly chosen: KnownSettings
   /** Whether it creates a cluster, which has no secrets yet. */
   readonly isNew: boolean
+  /** Whether the cluster is running. One in EC2 then has its roles, and `ensureProfiles` reads the boundary if it creates one after all. */
+  readonly isRunning?: boolean
   /** Whether it creates no roles, and so can do without their boundary. */
   readonly keepsRoles?: boolean | undefined
 }
@@ -21,10 +24,11 @@ interface Run {
  */
 export async function withSetupDefaults(
   { aws }: Pick<Context, 'aws'>,
-  { stored, chosen, isNew, keepsRoles }: Run,
+  { stored, chosen, isNew, isRunning, keepsRoles }: Run,
 ): Promise<{ stored: StoredSettings; boundary?: string | undefined }> {
   const settings = { ...stored.settings, ...chosen }
-  const ofRole = await (keepsRoles && !isNew
+  const hasRoles = keepsRoles || (isRunning && !sourceFor(stored.settings).isInvited)
+  const ofRole = await (hasRoles && !isNew
     ? findSetup(skipOutages(aws, ['iam', 'sts'])).catch(ignoreSkipped)
     : findSetup(aws))
   if (!ofRole) return { stored }

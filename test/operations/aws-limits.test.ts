@@ -188,3 +188,41 @@ test('tags that make the first command too long are refused before the launch', 
   const tags = Array.from({ length: 35 }, (_, at) => `${at}${'k'.repeat(100)}=${'v'.repeat(248)}`).join(',')
   await refused(`up shop ${ONE} --storage ebs --tags ${tags}`, 'settings-too-long', 'tags')
 })
+
+test('recover says in advance that a quota refuses the replacements, and restores the quorum all the same', async () => {
+  const { ok, run, lose, names, world } = await running('--servers 3 --agents 0 --balancer none')
+  await lose('shop-server-2', 'shop-server-3')
+  world.quotas.set('L-1216C47A', 2)
+  expect((await ok('recover shop --dry-run')).text).toMatch(/can’t be replaced.*vCPUs/)
+  const result = await run('recover shop --confirm shop --checks api')
+  expect(result).toFailWith('quota-exceeded', 'vCPUs', /has its quorum.*rke2-action up shop/)
+  expect(result.text).not.toContain('Nothing was changed')
+  expect(result.scripts.map(({ name }) => name)).toContain('reset-members')
+  world.quotas.delete('L-1216C47A')
+  await ok('up shop --checks api')
+  expect(names()).toHaveLength(3)
+})
+
+test('recover says nothing of quotas that have room', async () => {
+  const { ok, lose } = await running('--servers 3 --agents 0 --balancer none')
+  await lose('shop-server-2', 'shop-server-3')
+  expect((await ok('recover shop --dry-run')).text).not.toContain('quota')
+})
+
+test('machines and a load balancer are refused before any change if the zones lack network interfaces', async () => {
+  const { ok, refused, world } = await start()
+  const line = 'up shop --servers 3 --agents 1 --checks api'
+  world.quotas.set('L-DF5E4CA3', 2)
+  await refused(line, 'quota-exceeded', /network interfaces.* is 6, 0 are in use, and 7 more/)
+  expect(world.securityGroups.size).toBe(1)
+  world.quotas.set('L-DF5E4CA3', 3)
+  await ok(line)
+  await refused('scale shop --agents 4', 'quota-exceeded', /is 9, 7 are in use, and 3 more/)
+})
+
+test('the local cloud enforces the quota of network interfaces', async () => {
+  const { fail, run, world } = await start()
+  world.quotas.set('L-DF5E4CA3', 0)
+  fail('servicequotas', 'GetServiceQuota', 'AccessDeniedException')
+  expect((await run(`up shop ${ONE}`)).text).toContain('maximum number of network interfaces')
+})

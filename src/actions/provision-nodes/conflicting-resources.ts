@@ -8,8 +8,17 @@ import {
   roleAndProfileWithName,
   targetGroupWithName,
 } from '../../platform/aws/named-resources.ts'
+import { ignoreSkipped, skipOutages } from '../../platform/aws/skip-outages.ts'
+import { compact } from '../../runtime/compact.ts'
 import { UserError } from '../../runtime/errors.ts'
 import type { Choice } from './choose-machines.ts'
+
+/** The context for checks of names. A running cluster has its roles, and only a load balancer needs its service. */
+export function forChecks(context: Context, hasRoles = context.changes?.progress === 'started'): Context {
+  const { aws, spec } = context
+  const services = compact([hasRoles && ('iam' as const), spec.balancer !== 'nlb' && ('elb' as const)])
+  return { ...context, aws: skipOutages(aws, services) }
+}
 
 /**
  * Other people's resources that have a name which this cluster needs, a sentence each. A run finds its own resources by name, so it
@@ -22,7 +31,7 @@ export async function findConflictingResources(
   const { clusterName: cluster } = spec
   const groups = [names.nodesSecurityGroup(cluster), names.balancerSecurityGroup(cluster)]
   if (spec.createEndpoints) groups.push(names.endpointsSecurityGroup(cluster))
-  const found = await Promise.all([
+  const searches = [
     // A new VPC is empty.
     vpcId ? groupsWithName(aws.ec2, vpcId, groups) : [],
     balancerWithName(aws.elb, names.loadBalancer(cluster)),
@@ -32,9 +41,10 @@ export async function findConflictingResources(
     ...Object.values(roleNames(cluster, aws.region)).map((name) =>
       spec.instanceProfile ? [] : roleAndProfileWithName(aws.iam, name),
     ),
-  ])
+  ]
+  const found = await Promise.all(searches.map((one) => Promise.resolve(one).catch(ignoreSkipped)))
   return found
-    .flat()
+    .flatMap((some) => some ?? [])
     .filter((resource) => isForeign(resource, cluster))
     .map(({ what }) => {
       const article = /^[aeiou]/.test(what) ? 'an' : 'a'

@@ -2,11 +2,10 @@ import type { Context } from '../../context/context.ts'
 import type { Permit } from '../../context/destroy.ts'
 import { confirmTokens, ensureToken } from '../../context/ensure-token.ts'
 import { warnAboutLostRegistries } from '../../context/lost-settings.ts'
-import { clusterPlace, reportCaller } from '../../context/open-context.ts'
+import { reportCaller } from '../../context/open-context.ts'
 import { ownership } from '../../context/ownership.ts'
 import { awaitWithinTimeout, retryUntilVisible } from '../../context/retry-until-visible.ts'
 import { isBalanced } from '../../decisions/network/port-matrix.ts'
-import { nodePolicy, nodeRights } from '../../decisions/permissions/node-policy.ts'
 import { exposedNodes } from '../../decisions/settings/exposed-ports.ts'
 import {
   allNodes,
@@ -14,10 +13,8 @@ import {
   type ClusterNodes,
   idsOf,
   isLockedByUs,
-  type Role,
 } from '../../decisions/state/nodes.ts'
-import { clusterTags, type Tags } from '../../decisions/state/tags.ts'
-import { distinctRoles, findNodeRoles } from '../../migrations/shared-role.ts'
+import { clusterTags } from '../../decisions/state/tags.ts'
 import { adoptBalancer } from '../../phases/balancer/adopt-balancer.ts'
 import { ensureBalancer, ensureTargets } from '../../phases/balancer/ensure-balancer.ts'
 import { confirmExpiry } from '../../phases/lifetime/ensure-expiry.ts'
@@ -27,8 +24,8 @@ import { awaitReady } from '../../phases/nodes/await-ready.ts'
 import { setUpNodes } from '../../phases/nodes/set-up-nodes.ts'
 import { tryUnlocking } from '../../platform/aws/dry-run.ts'
 import type { Image } from '../../platform/aws/find-image.ts'
-import { ensureInstanceProfile } from '../../platform/aws/instance-profile.ts'
 import { findProtections } from '../../platform/aws/instance-protection.ts'
+import { ignoreSkipped, skipOutages } from '../../platform/aws/skip-outages.ts'
 import type { TargetGroup } from '../../platform/balancer/network-balancer.ts'
 import { runTogether } from '../../platform/nodes/run-together.ts'
 import { allOf } from '../../runtime/all-of.ts'
@@ -37,11 +34,11 @@ import { step, thisStep } from '../../runtime/next-step.ts'
 import { pluralize } from '../../runtime/pluralize.ts'
 import { takeOver } from '../teardown/cluster-owner.ts'
 import { chooseMachines } from './choose-machines.ts'
-import { assertNoConflicts } from './conflicting-resources.ts'
+import { assertNoConflicts, forChecks } from './conflicting-resources.ts'
 import { ensureEndpoints } from './ensure-endpoints.ts'
 import { ensureMachines } from './ensure-machines.ts'
 import { ensureNetwork } from './ensure-network.ts'
-import { tryEnsurePolicies } from './ensure-policies.ts'
+import { ensureProfiles } from './ensure-profiles.ts'
 import { ensureSecurityGroups } from './ensure-security-groups.ts'
 import { checkBudget } from './plan-budget.ts'
 import { checkLaunches, checkQuorum, checkQuotas } from './preflight.ts'
@@ -54,8 +51,8 @@ async function provision(context: Context): Promise<void> {
   const owner = await ownership(context)
   const tags = clusterTags(owner)
   await allOf([
-    reportCaller(context),
-    assertNoConflicts(context, chosen),
+    reportCaller({ ...context, aws: skipOutages(context.aws, ['sts']) }).catch(ignoreSkipped),
+    assertNoConflicts(forChecks(context), chosen),
     checkQuotas(context, chosen),
     // The budget comes first: EC2 would refuse the same launches, in less clear words.
     checkBudget(context, chosen).then(() => checkLaunches(context, chosen, tags)),
@@ -72,7 +69,7 @@ async function provision(context: Context): Promise<void> {
   const [balancer, instanceProfiles] = await runTogether(context, [
     (own) =>
       groups.balancer ? ensureBalancer(own, { network, securityGroup: groups.balancer, tags }) : undefined,
-    (own) => ensureProfiles(own, { tags, existing: chosen.existing }),
+    (own) => ensureProfiles(own, choice, tags),
     // An SSM agent that starts before its role or the endpoints are ready waits for minutes.
     (own) => ensureEndpoints(own, choice, { nodesGroup: groups.nodes, tags }),
     (own) => ensureToken(own, { ...tags, ...runTags }, chosen.existing),
@@ -155,28 +152,4 @@ async function removalObstacles({ aws }: Context, instances: readonly ClusterNod
       )
   }
   return obstacles
-}
-
-/** Names of the instance profiles for servers and agents: the user's own, or those that are created for this cluster. */
-async function ensureProfiles(
-  context: Context,
-  { tags, existing }: { tags: Tags; existing: ClusterNodes },
-): Promise<Record<Role, string>> {
-  const { spec, aws, log } = context
-  if (spec.instanceProfile) return { server: spec.instanceProfile, agent: spec.instanceProfile }
-  const [roles, place] = await Promise.all([
-    findNodeRoles(context, allNodes(existing).length > 0),
-    clusterPlace(context),
-  ])
-  const common = { partition: place.partition, tags, boundary: spec.permissionsBoundary, path: spec.iamPath }
-  for (const { role, name } of distinctRoles(roles)) {
-    const options = { ...common, name, policy: nodePolicy(place, spec, role) }
-    // Without servers, the role may be left from a failed run or from lost servers that had other settings.
-    const { fresh } = await retryUntilVisible(context, name, () =>
-      ensureInstanceProfile(aws.iam, options, !existing.servers.length),
-    )
-    if (fresh) log.info(`instance profile ${name}, for ${role}s: allows ${nodeRights(spec, role)}`)
-  }
-  if (existing.servers.length) await tryEnsurePolicies(context, roles)
-  return roles
 }

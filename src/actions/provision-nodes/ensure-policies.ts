@@ -3,6 +3,8 @@ import { clusterPlace } from '../../context/open-context.ts'
 import { retryUntilVisible } from '../../context/retry-until-visible.ts'
 import { nodePolicy } from '../../decisions/permissions/node-policy.ts'
 import { revokesAccess, statementsToWrite } from '../../decisions/permissions/statements-to-write.ts'
+import { parseSettings } from '../../decisions/settings/kept-settings.ts'
+import { specOf } from '../../decisions/settings/spec.ts'
 import type { Role } from '../../decisions/state/nodes.ts'
 import { distinctRoles, findNodeRoles } from '../../migrations/shared-role.ts'
 import { awsCode } from '../../platform/aws/errors.ts'
@@ -19,11 +21,21 @@ import { DETAIL } from '../../runtime/events.ts'
 export async function ensurePolicies(context: Context, given?: Record<Role, string>): Promise<void> {
   const { aws, spec, changes, log } = context
   if (spec.instanceProfile) return
-  if (changes?.progress !== 'started' || changes.after !== changes.stored)
-    return writePolicies(context, given)
-  // With unchanged settings this only repairs, which is not worth waiting for an outage.
+  if (changes?.progress !== 'started' || needsOtherPolicies(context)) return writePolicies(context, given)
+  // This only repairs, which is not worth waiting for an outage.
   await writePolicies({ ...context, aws: skipOutages(aws, ['iam', 'sts']) }, given).catch(
     warnIfSkipped(log, 'could not check whether the nodes’ roles have what the settings need'),
+  )
+}
+
+/** Whether the settings of this run need other permissions than the stored ones. */
+function needsOtherPolicies({ aws, changes, spec }: Context): boolean {
+  if (changes?.stored === undefined) return true
+  if (changes.after === changes.stored) return false
+  const former = specOf({ ...parseSettings(changes.stored), 'cluster-name': spec.clusterName })
+  const place = { cluster: spec.clusterName, region: aws.region, account: '', partition: 'aws' }
+  return (['server', 'agent'] as const).some(
+    (role) => nodePolicy(place, spec, role) !== nodePolicy(place, former, role),
   )
 }
 

@@ -14,6 +14,7 @@ import { timeTag } from '../../decisions/state/tags.ts'
 import { findOrigin } from '../../platform/aws/cluster-origin.ts'
 import { canFallBack, describeFailedCall, warnOfFallback } from '../../platform/aws/fallback.ts'
 import { findStackTags } from '../../platform/aws/find-setup.ts'
+import { skipOutages } from '../../platform/aws/skip-outages.ts'
 import { throwAll, UserError } from '../../runtime/errors.ts'
 import type { Choice } from './choose-machines.ts'
 
@@ -23,15 +24,17 @@ export async function planBudget(
   { launches, network, existing }: Choice,
 ): Promise<{ message: string; hint: string }[]> {
   const { aws, spec } = context
-  const tags = await findStackTags(aws, 'pull-request').catch((error: unknown) => {
-    if (!canFallBack(error, context.signal)) throw error
-    warnOfFallback(
-      context,
-      'the budget is not checked in advance, but IAM enforces it',
-      describeFailedCall(error),
-    )
-    return {}
-  })
+  const tags = await findStackTags(skipOutages(aws, ['iam', 'sts']), 'pull-request').catch(
+    (error: unknown) => {
+      if (!canFallBack(error, context.signal)) throw error
+      warnOfFallback(
+        context,
+        'the budget is not checked in advance, but IAM enforces it',
+        describeFailedCall(error),
+      )
+      return {}
+    },
+  )
   const budget = budgetOf(tags)
   if (!budget) return []
   if (budget.hours) await warnAboutAge(context, budget, existing)

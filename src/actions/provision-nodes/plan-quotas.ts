@@ -1,5 +1,5 @@
 import type { Context } from '../../context/context.ts'
-import type { NewResources, NewRules } from '../../decisions/machines/new-resources.ts'
+import { type NewResources, type NewRules, newInterfaces } from '../../decisions/machines/new-resources.ts'
 import type { PlannedMachines } from '../../decisions/machines/plan.ts'
 import {
   QUOTAS,
@@ -17,6 +17,7 @@ import {
   countBalancers,
   countEndpoints,
   countGateways,
+  countInterfaces,
   countSecurityGroups,
   countTargetGroups,
   countVpcs,
@@ -173,6 +174,10 @@ function otherAdditions({ ec2, elb, iam }: AwsClients, created: NewResources, re
     {
       ...addition(QUOTAS.gp3, created.gp3Gib, () => sizeOfGp3(ec2)),
       value: async () => GIB_PER_TIB * (await read(QUOTAS.gp3)),
+    },
+    {
+      ...addition(QUOTAS.interfaces, newInterfaces(created), () => countInterfaces(ec2, created.zones)),
+      value: async () => created.zones.length * (await read(QUOTAS.interfaces)),
     },
     ofIam('roles'),
     ofIam('profiles'),

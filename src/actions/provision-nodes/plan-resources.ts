@@ -12,8 +12,10 @@ import { findGateways, findRouteTables } from '../../platform/aws/network-leftov
 import { findParameters } from '../../platform/aws/parameters.ts'
 import { findRoleAndProfile } from '../../platform/aws/roles.ts'
 import { findSecurityGroups } from '../../platform/aws/security-groups.ts'
+import { warnIfSkipped } from '../../platform/aws/skip-outages.ts'
 import { findTaggedTargetGroups } from '../../platform/balancer/tagged-balancers.ts'
 import type { Choice } from './choose-machines.ts'
+import { forChecks } from './conflicting-resources.ts'
 
 /** All resources of a cluster except its machines: those that exist, and those that a run would create. */
 export async function planResources(context: Context, choice: Choice): Promise<PlannedResource[]> {
@@ -22,9 +24,12 @@ export async function planResources(context: Context, choice: Choice): Promise<P
   const [groups, balancer, targetGroups, parameters] = await Promise.all([
     findSecurityGroups(aws.ec2, { cluster: clusterName }),
     context.balancer(),
-    findTaggedTargetGroups(aws.elb, { cluster: clusterName }),
+    spec.balancer === 'nlb' ? findTaggedTargetGroups(aws.elb, { cluster: clusterName }) : [],
     findParameters(aws.ssm, names.parameters(clusterName)),
   ])
+  const identity = await planIdentity(forChecks(context), choice).catch(
+    warnIfSkipped(context.log, 'could not check whether the roles and instance profiles still exist'),
+  )
   const groupNames = groups.map(({ name }) => name)
   const targetGroupNames = targetGroups.map(({ name }) => name)
   const listener = (port: number, detail: string) =>
@@ -51,7 +56,7 @@ export async function planResources(context: Context, choice: Choice): Promise<P
     ...(await planOwnEndpoints(context, choice)),
     named('security group', names.nodesSecurityGroup(clusterName), groupNames, 'between the nodes'),
     ...(spec.balancer === 'nlb' ? balancing : []),
-    ...(await planIdentity(context, choice)),
+    ...(identity ?? []),
     named('parameter', names.token(clusterName), parameters, 'join token, encrypted'),
     named('parameter', names.agentToken(clusterName), parameters, 'join token for agents, encrypted'),
     named(

@@ -23,6 +23,11 @@ import { countRules } from './plan-rules.ts'
  * @throws UserError with each quota that would be exceeded
  */
 export async function checkQuotas(context: Context, choice: Choice): Promise<void> {
+  const exceeded = await findExceededQuotas(context, choice)
+  if (exceeded.length) throw quotaError(exceeded)
+}
+
+export async function findExceededQuotas(context: Context, choice: Choice): Promise<readonly QuotaUse[]> {
   const { spec, log } = context
   const plan = { ...choice, spec }
   const [rules, isWhole] = await Promise.all([countRules(context, choice), lacksNothing(context, choice)])
@@ -33,11 +38,10 @@ export async function checkQuotas(context: Context, choice: Choice): Promise<voi
   })
   if (planned.unknown)
     log[planned.isUnexpected ? 'warning' : 'info'](`some quotas could not be checked: ${planned.unknown}`)
-  if (!exceededQuotas(planned).length) return
+  if (!exceededQuotas(planned).length) return []
   // Some resources may exist already. They are looked up only now, because that doubles the number of calls.
   const created = missingResources(plan, await planResources(context, choice))
-  const exceeded = exceededQuotas(await planQuotas(context, { ...choice, rules, created }))
-  if (exceeded.length) throw quotaError(exceeded)
+  return exceededQuotas(await planQuotas(context, { ...choice, rules, created }))
 }
 
 /** Whether a cluster has all its machines and endpoints, and a load balancer with all its ports. */
@@ -48,15 +52,14 @@ async function lacksNothing({ spec, balancer }: Context, { launches, endpoints }
   return [...BALANCED_PORTS, ...spec.expose].every((port) => ports?.includes(port))
 }
 
-export function quotaError(exceeded: readonly QuotaUse[]): UserError {
-  const lines = exceeded.map(
-    ({ name, value, used, needed }) =>
-      `${name}: the limit is ${value}, ${used} are in use, and ${needed} more are needed`,
-  )
+export const describeQuota = ({ name, value, used, needed }: QuotaUse): string =>
+  `${name}: the limit is ${value}, ${used} are in use, and ${needed} more are needed`
+
+export function quotaError(exceeded: readonly QuotaUse[], outcome = 'Nothing was changed.'): UserError {
   const advice = exceeded.map(({ serviceCode, code, instead }) => `(${serviceCode}, ${code}), or ${instead}`)
-  return new UserError(lines.join('\n'), {
+  return new UserError(exceeded.map(describeQuota).join('\n'), {
     code: 'quota-exceeded',
-    hint: `Request an increase in Service Quotas ${advice.join('; ')}. Nothing was changed.`,
+    hint: `Request an increase in Service Quotas ${advice.join('; ')}. ${outcome}`,
   })
 }
 

@@ -1,5 +1,6 @@
 import { findCreator } from '../../context/assert-owner.ts'
 import type { Context } from '../../context/context.ts'
+import { needingOnlyEc2 } from '../../context/needing-only-ec2.ts'
 import { clusterPlace } from '../../context/open-context.ts'
 import { ownership } from '../../context/ownership.ts'
 import { launchFailure } from '../../decisions/failures/launch-failure.ts'
@@ -58,14 +59,17 @@ async function findBrokenRoles({ aws, clock, spec }: Context): Promise<BrokenRol
   return roles.filter((_, index) => broken[index])
 }
 
+const tryFindBrokenRoles = (context: Context, aws: Context['aws']) =>
+  findBrokenRoles({ ...context, aws }).catch(
+    warnIfSkipped(context.log, 'could not check whether the machines still have their roles'),
+  )
+
 const withOtherProfile = (instances: readonly TaggedInstance[], id: string | undefined) =>
   instances.filter(({ state, profileId }) => state === 'running' && profileId !== id)
 
 /** @throws UserError if machines of the cluster have lost their role, so that they would answer no command */
 export async function assertRolesExist(context: Context): Promise<void> {
-  const broken = await findBrokenRoles({ ...context, aws: skipOutages(context.aws, ['iam']) }).catch(
-    warnIfSkipped(context.log, 'could not check whether the machines still have their roles'),
-  )
+  const broken = await tryFindBrokenRoles(context, skipOutages(context.aws, ['iam']))
   if (broken?.length)
     throw new UserError(
       `the role ${broken.map(({ name }) => name).join(' and ')}, its policy or its instance profile was deleted, so its machines can’t receive commands`,
@@ -75,9 +79,10 @@ export async function assertRolesExist(context: Context): Promise<void> {
 
 /** Creates the roles again that machines of the cluster have lost. It comes before the plan, which needs the servers' answers. */
 export async function repairRoles(context: Context): Promise<void> {
-  const broken = await findBrokenRoles(context)
-  if (!broken.length) return
   const { aws, log, spec: given } = context
+  const skipping = needingOnlyEc2({ aws, cluster: given.clusterName }, ['iam'])
+  const broken = await tryFindBrokenRoles(context, skipping)
+  if (!broken?.length) return
   const [text, place, { view }, setup] = await Promise.all([
     readSettings(aws.ssm, given.clusterName),
     clusterPlace(context),

@@ -1,3 +1,4 @@
+import { distinct } from '../../runtime/distinct.ts'
 import { BALANCED_PORTS } from '../network/port-matrix.ts'
 import type { ClusterSpec } from '../settings/spec.ts'
 import { gibOf } from './disks.ts'
@@ -17,6 +18,8 @@ export interface NewResources {
   readonly vpcId: string
   readonly gatewayEndpoints: number
   readonly gp3Gib: number
+  readonly machines: number
+  readonly zones: readonly string[]
 }
 
 /** The inbound rules of a security group after a run. */
@@ -30,7 +33,7 @@ export interface NewRules {
 interface NewResourceOptions {
   readonly spec: Pick<ClusterSpec, 'balancer' | 'createVpc' | 'expose' | 'instanceProfile'>
   readonly launches: readonly PlannedMachines[]
-  readonly network: { readonly vpcId: string }
+  readonly network: { readonly vpcId: string; readonly subnets: readonly { readonly zone: string }[] }
   readonly endpoints: { readonly services: readonly string[]; readonly gateways: readonly string[] }
 }
 
@@ -51,8 +54,14 @@ export function allResources({ spec, launches, network, endpoints }: NewResource
     vpcId: network.vpcId,
     gatewayEndpoints: endpoints.gateways.length,
     gp3Gib: launches.reduce((sum, { count, disks }) => sum + count * gibOf(disks), 0),
+    machines: launches.reduce((sum, { count }) => sum + count, 0),
+    zones: distinct(network.subnets.map(({ zone }) => zone)),
   }
 }
+
+/** A machine has one network interface. A load balancer and an interface endpoint have one in each zone. */
+export const newInterfaces = ({ machines, balancers, interfaceEndpoints, zones }: NewResources): number =>
+  machines + (balancers + interfaceEndpoints) * zones.length
 
 /** The resources that don't exist yet. */
 export function missingResources(

@@ -86,6 +86,13 @@ export const QUOTAS = {
     name: 'inbound rules per security group',
     instead: 'use fewer or larger ranges in allowed-cidrs and expose-cidrs: each needs a rule for each port',
   },
+  // AWS applies it to each zone (Amazon VPC User Guide, "Amazon VPC quotas").
+  interfaces: {
+    serviceCode: 'vpc',
+    code: 'L-DF5E4CA3',
+    name: 'network interfaces in the cluster’s zones',
+    instead: 'delete unused ones, or use other zones in subnet-ids',
+  },
   interfaceEndpoints: {
     serviceCode: 'vpc',
     code: 'L-29B6F2EB',

@@ -1,6 +1,6 @@
 import { chooseMachines } from '../../actions/provision-nodes/choose-machines.ts'
 import { findVersionConflict } from '../../actions/provision-nodes/choose-version.ts'
-import { findConflictingResources } from '../../actions/provision-nodes/conflicting-resources.ts'
+import { findConflictingResources, forChecks } from '../../actions/provision-nodes/conflicting-resources.ts'
 import { planBudget } from '../../actions/provision-nodes/plan-budget.ts'
 import { planPermissions, type TriedCall } from '../../actions/provision-nodes/plan-permissions.ts'
 import { exceededQuotas, planQuotas, type Quotas } from '../../actions/provision-nodes/plan-quotas.ts'
@@ -71,7 +71,7 @@ export async function planCluster(context: Context): Promise<ClusterPlan> {
     ownership(context),
     planResources(context, choice),
     estimateCost(context, choice),
-    findConflictingResources(context, choice),
+    findConflictingResources(forChecks(context), choice),
     countRules(context, choice),
   ])
   const { launches, network } = choice

@@ -8,6 +8,7 @@ import { tagKeys } from '../../decisions/state/tags.ts'
 import { awsCode } from '../../platform/aws/errors.ts'
 import { callerIdentity } from '../../platform/aws/identity.ts'
 import { findRoleArn, type PolicyDecision, simulatePrincipal } from '../../platform/aws/simulate.ts'
+import { skipOutages } from '../../platform/aws/skip-outages.ts'
 import { batches } from '../../runtime/batches.ts'
 import { messageOf } from '../../runtime/errors.ts'
 import { simulatedRequests, unboundedRoleRequest } from './needed-requests.ts'
@@ -22,8 +23,14 @@ export type SimulatedRights =
 // IAM throttles its simulator at a low rate.
 const CONCURRENCY = 4
 
+const withoutWaiting = (context: Context): Context => ({
+  ...context,
+  aws: skipOutages(context.aws, ['iam', 'sts']),
+})
+
 /** Never throws: `unknown` says why the simulator could not be used. */
-export async function simulateRights(context: Context): Promise<SimulatedRights> {
+export async function simulateRights(given: Context): Promise<SimulatedRights> {
+  const context = withoutWaiting(given)
   const { aws, spec } = context
   try {
     const { arn, source, place } = await findCaller(context)
@@ -68,7 +75,8 @@ async function findCaller(context: Context) {
 }
 
 /** Whether the caller is known to be allowed to create a role without a permissions boundary. Never throws. */
-export async function createsUnboundedRoles(context: Context): Promise<boolean> {
+export async function createsUnboundedRoles(given: Context): Promise<boolean> {
+  const context = withoutWaiting(given)
   try {
     const { arn, source, place } = await findCaller(context)
     if (!source) return arn.endsWith(':root')

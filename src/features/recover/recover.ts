@@ -19,6 +19,7 @@ import { passOnImages } from '../container-images/load-images.ts'
 import { recoveryPhases } from './recovery-phases.ts'
 import { type RecoveryPlan, recoveryPlan } from './recovery-plan.ts'
 import { describeLoss, describeRecovery } from './recovery-text.ts'
+import { assertReplaceable, describeReplacementQuota, findReplacementQuotas } from './replacement-quotas.ts'
 import { surveyServers } from './survey-servers.ts'
 
 type RecoverInputs = Parsed<VerifyInputs> & {
@@ -31,7 +32,7 @@ type RecoverInputs = Parsed<VerifyInputs> & {
 /** Brings back a cluster without a quorum. Without a confirmation it only shows how. */
 export async function runRecover(inputs: RecoverInputs, io: ActionIo): Promise<void> {
   const { confirm, confirmedSteps, 'dry-run': dryRun } = inputs
-  const recover: Operation<RecoverInputs, Plan & { recovery: RecoveryPlan }> = {
+  const recover: Operation<RecoverInputs, Plan & { recovery: RecoveryPlan; lacksQuota: boolean }> = {
     name: 'recover',
     finishes: ['removal'],
     tolerates: ['creation', 'drill', 'settings'],
@@ -59,9 +60,10 @@ export async function runRecover(inputs: RecoverInputs, io: ActionIo): Promise<v
         )
       return plan
     },
-    work: ({ recovery }) => ({
+    work: ({ recovery, lacksQuota }) => ({
       phases: [
         (context) => runPhases(recoveryPhases(recovery, permitRecovery(context, confirm)), context),
+        ...(lacksQuota ? [assertReplaceable] : []),
         // Only after the recovery can an API tell which version the replacements need.
         async (context) => runPhases(clusterPhases, await withRunningVersions(context)),
         passOnImages(),
@@ -95,5 +97,7 @@ async function planRecovery(context: Context) {
   if (lost > 0) steps.push(`replace ${pluralize(lost, 'agent')}`)
   for (const { name, leaving } of [...agents, ...servers])
     if (leaving) steps.push(`finish the removal of ${name}`)
-  return { recovery, steps, notes: describeLoss(recovery) }
+  const quotas = missing > 0 || lost > 0 ? await findReplacementQuotas(context) : []
+  const notes = [...describeLoss(recovery), ...quotas.map(describeReplacementQuota)]
+  return { recovery, steps, notes, lacksQuota: quotas.length > 0 }
 }

@@ -5,7 +5,7 @@ import type { AwsClients } from './clients.ts'
 import { findInstances } from './instances.ts'
 import { isSkipped } from './outages.ts'
 
-type Service = 'elb' | 'iam' | 's3' | 'ssm' | 'sts'
+export type Service = 'elb' | 'iam' | 's3' | 'ssm' | 'sts'
 
 /**
  * Clients whose calls fail once one of these services has been down for half a minute while EC2 works. Unlike an optional call, they wait

@@ -5,6 +5,7 @@ import {
   type Instance,
   paginateDescribeInstances,
   paginateDescribeInternetGateways,
+  paginateDescribeNetworkInterfaces,
   paginateDescribeSecurityGroups,
   paginateDescribeVolumes,
   paginateDescribeVpcEndpoints,
@@ -84,6 +85,12 @@ export async function countEndpoints(client: EC2Client, vpcId: string | undefine
   ]
   return (await allPages(paginateDescribeVpcEndpoints({ client }, { Filters, ...PAGE }), 'VpcEndpoints'))
     .length
+}
+
+export async function countInterfaces(client: EC2Client, zones: readonly string[]): Promise<number> {
+  const Filters = [{ Name: 'availability-zone', Values: [...zones] }]
+  const pages = paginateDescribeNetworkInterfaces({ client }, { Filters, ...PAGE })
+  return (await allPages(pages, 'NetworkInterfaces')).length
 }
 
 /** Total size of all gp3 volumes in GiB. */

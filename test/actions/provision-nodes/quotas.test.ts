@@ -68,6 +68,23 @@ test.each([
   expect(createCalls(calls)).toEqual([])
 })
 
+test.each(['L-29B6F2EB', 'L-1B52E74A'])(
+  'the local cloud enforces the quota %s of endpoints',
+  async (code) => {
+    const artifacts = 'https://mirror.s3.eu-west-1.amazonaws.com/rke2'
+    const { world, context } = await fakeCluster({
+      ...SMALL,
+      'create-endpoints': true,
+      'artifact-url': artifacts,
+    })
+    makeSubnetsPrivate(world)
+    // The quota falls after the check has read it.
+    const quotaOf = world.quotas.get.bind(world.quotas)
+    world.quotas.get = (asked) => (asked === code && world.securityGroups.size > 1 ? 0 : quotaOf(asked))
+    expect(describeError(await provisionError(context))).toContain('maximum number of VPC endpoints')
+  },
+)
+
 test('all quotas that would be exceeded are reported at once', async () => {
   const { world, context, calls } = await fakeCluster(SMALL)
   world.quotas.set('L-1216C47A', 3).set('L-69A177A2', 0).set('L-FE177D64', 0)

@@ -5,6 +5,7 @@ import { type Instance, isLaunchFailure, LAUNCH_FAILURES } from '../../world/ins
 import type { World } from '../../world/world.ts'
 import type { Cloud } from '../cloud.ts'
 import { checkFreePlan, checkValidated } from '../new-account.ts'
+import { enforceQuota } from '../quotas/quota-table.ts'
 import { findEarlierResult, rememberResult } from './client-tokens.ts'
 import { endDryRun } from './dry-run.ts'
 import { mayUseEbsKey } from './ebs-key.ts'
@@ -34,6 +35,8 @@ export async function runInstances(
   checkVcpuQuota(world, plan, input.MaxCount)
   checkCapacity(world, plan.type.name, plan.subnet.zone, plan.spot)
   const count = availableCapacity(world, { type: plan.type.name, zone: plan.subnet.zone }, input)
+  const inZone = [...world.interfaces.values()].filter(({ zone }) => zone === plan.subnet.zone)
+  enforceQuota(world, 'L-DF5E4CA3', inZone.length + count)
   const lacksStorage = exceedsStorage(world, plan.volumes, count)
   const id = newId('r')
   const instances = Array.from({ length: count }, (_, index) =>

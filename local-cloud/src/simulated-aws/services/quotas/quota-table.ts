@@ -42,6 +42,7 @@ export const QUOTAS: readonly Quota[] = [
   { ...VPC, code: 'L-A4707A72', name: 'Internet gateways per Region', value: 5 },
   { ...VPC, code: 'L-E79EC296', name: 'VPC security groups per Region', value: 2500 },
   { ...VPC, code: 'L-0EA8095F', name: 'Inbound or outbound rules per security group', value: 60 },
+  { ...VPC, code: 'L-DF5E4CA3', name: 'Network interfaces per Region', value: 5000 },
   { ...VPC, code: 'L-29B6F2EB', name: 'Interface VPC endpoints per VPC', value: 50 },
   { ...VPC, code: 'L-1B52E74A', name: 'Gateway VPC endpoints per Region', value: 20 },
   { ...IAM, code: 'L-FE177D64', name: 'Roles per account', value: 1000 },
@@ -60,6 +61,7 @@ const REFUSALS = {
   'L-69A177A2': ['TooManyLoadBalancers', 'load balancers'],
   'L-A4707A72': ['InternetGatewayLimitExceeded', 'internet gateways'],
   'L-B22855CB': ['TooManyTargetGroups', 'target groups'],
+  'L-DF5E4CA3': ['NetworkInterfaceLimitExceeded', 'network interfaces'],
   'L-E79EC296': ['SecurityGroupLimitExceeded', 'security groups'],
   'L-F678F1CE': ['VpcLimitExceeded', 'VPCs'],
 } as const
