@@ -1,7 +1,7 @@
 import { injectOutage, type Outage } from '../sequences/outages.ts'
 import { start } from './running.ts'
 
-export const SHOP = 'shop --servers 1 --agents 1 --min-zones 1 --checks api --ttl 1d'
+const SHOP = 'shop --servers 1 --agents 1 --min-zones 1 --checks api --ttl 1d'
 export const UP = `up ${SHOP}`
 export const JOB = `uses cluster ${SHOP} --api-access none`
 export const ELB = 'elasticloadbalancing'
