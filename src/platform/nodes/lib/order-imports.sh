@@ -22,10 +22,10 @@ order_imports() {
   for archive in "$images"/2-*-rke2-images-cilium.*.tar.zst; do
     if [ ! -e "$archive" ] || grep -qsF "\"$archive\"" "$images/.cache.json"; then continue; fi
     # The background process inherits the lock. If that process is killed, check_image_cache returns the archive.
-    {
-      flock 8
-      mv "$archive" "$archive.held"
-      detach bash -c "$(declare -f return_archive)"'; return_archive "$1"' rke2-action "$archive"
-    } 8<"$archive"
+    exec 8<"$archive"
+    flock 8
+    mv "$archive" "$archive.held"
+    detach bash -c "$(declare -f return_archive)"'; return_archive "$1"' rke2-action "$archive"
+    exec 8<&-
   done
 }
