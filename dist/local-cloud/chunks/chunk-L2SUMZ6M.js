@@ -1,2 +1,0 @@
-import { createRequire as __createRequire } from 'node:module'; const require = __createRequire(import.meta.url);
-import{b as o}from"./chunk-4GHEYY3P.js";import{existsSync as e,readFileSync as m}from"node:fs";import{dirname as n,join as p}from"node:path";import{realpathSync as t}from"node:fs";var i=()=>t(process.argv[1]??"");function S(){let r=p(n(i()),"VERSION");return e(r)?m(r,"utf8").trim():o}export{i as a,S as b};
