@@ -173,7 +173,10 @@ function narrowLookups(
 ) {
   const isInEc2 = isNew && !sourceFor(spec).isInvited && !nodes.agents.length
   const lacksNlb = spec.balancer !== 'nlb' && spec.balancer === former.balancer
-  return isInEc2 || lacksNlb ? lookUpCluster(aws, spec.clusterName, { isInEc2, lacksNlb }) : {}
+  if (!isInEc2 && !lacksNlb) return {}
+  const lookups = lookUpCluster(aws, spec.clusterName, { isInEc2, lacksNlb })
+  // An existing cluster keeps its lookup of nodes, which knows the versions that they run.
+  return isInEc2 ? lookups : { balancer: lookups.balancer }
 }
 
 /** The given keys that the release of the existing servers lacks, so that they are never stored. A release newer than our tables only gets a warning. */
