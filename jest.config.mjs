@@ -16,6 +16,7 @@ const isolated = {
   setupFilesAfterEnv: [
     '<rootDir>/test/offline/refuse-strangers.ts',
     '<rootDir>/test/runner/to-fail-with.ts',
+    '<rootDir>/test/runner/forget-empty-files.ts',
     '<rootDir>/test/platform/aws/model/validate-requests.ts',
   ],
 }

@@ -19,6 +19,8 @@ const RULES: Readonly<Record<string, (text: string) => string[]>> = {
   sh: shellFaults,
   ts: typescriptFaults,
   json: jsonFaults,
+  // A file of another program, which only has to parse.
+  jsonc: (text) => (JSON.parse(text) ? [] : ['it is empty']),
   yaml: (text) => (isWorkflow(text) ? [] : yamlFaults(text)),
 }
 

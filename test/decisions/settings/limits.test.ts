@@ -24,7 +24,7 @@ test.each([
   ['instance-profile', /at most 128 characters/, 'a'.repeat(129)],
   ['backup-to', /at most 900 characters/, `s3://acme/${'a'.repeat(900)}`],
   ['artifact-url', /at most 2000 characters/, `https://a.example/${'a'.repeat(2000)}`],
-  ['tags', /"team=\\u001b\[2J": tags can only/, 'team=\x1b[2J'],
+  ['tags', /"team=\\u001b\[2J" has the invisible character U\+001B/, 'team=\x1b[2J'],
   ['subnet-ids', /^"<5000 characters>" is not a subnet id/, 'a'.repeat(5000)],
 ])('%s is refused with the reason %s', (name, reason, value) =>
   expect(faultsOf(name, value)).toEqual([expect.stringMatching(reason)]),
