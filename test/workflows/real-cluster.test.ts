@@ -75,7 +75,7 @@ test.each([
 })
 
 test('the job one-step checks the shortcuts', () => {
-  expect(jobs['one-step']?.steps).toContainEqual({ run: 'test/real-cluster/check-shortcuts.sh' })
+  expect(jobs['one-step']?.steps.map(({ run }) => run)).toContain('test/real-cluster/check-shortcuts.sh')
 })
 
 test('it runs on both versions of Ubuntu, and on arm64', () => {
