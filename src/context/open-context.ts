@@ -1,6 +1,5 @@
 import type { ClusterSpec } from '../decisions/settings/spec.ts'
 import { clusterNodes } from '../decisions/state/nodes.ts'
-import { findPair } from '../features/own-machines/pair.ts'
 import { type AwsClients, awsClients } from '../platform/aws/clients.ts'
 import { currentCloud } from '../platform/aws/cloud.ts'
 import { credentialHint, regionHint } from '../platform/aws/credential-hints.ts'
@@ -10,7 +9,7 @@ import { ignoreSkipped, skipOutages } from '../platform/aws/skip-outages.ts'
 import { findNlb } from '../platform/balancer/find-balancer.ts'
 import { runIdentity } from '../platform/github/run-identity.ts'
 import { ec2Machines } from '../platform/machines/ec2.ts'
-import { findMachines } from '../platform/machines/find-machines.ts'
+import { findBalancer, findMachines } from '../platform/machines/find-machines.ts'
 import { ssmRunner } from '../platform/nodes/ssm-runner.ts'
 import type { Clock } from '../runtime/clock.ts'
 import type { ActionIo } from '../runtime/define-action.ts'
@@ -81,7 +80,7 @@ export function lookUpCluster(
   )
   const nlb = () =>
     lacksNlb ? findNlb(skipOutages(aws, ['elb']), cluster).catch(ignoreSkipped) : findNlb(aws, cluster)
-  const balancer = shareCalls(async () => (await nlb()) ?? (isInEc2 ? undefined : findPair(aws, cluster)))
+  const balancer = shareCalls(() => (isInEc2 ? nlb() : findBalancer(aws, cluster, nlb)))
   return { nodes: () => nodes(aws), balancer: () => balancer(aws) }
 }
 

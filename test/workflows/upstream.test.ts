@@ -48,7 +48,9 @@ afterAll(async () => {
 /** A week in which the comparison says `report` and ends with `code`. */
 async function week({ report, code, broken = '' }: { report: string; code: number; broken?: string }) {
   writeFileSync(join(repository, 'answer.txt'), `${report}\n`)
-  const scripts = { upstream: `cat answer.txt; exit ${code}` }
+  // The sources have no differences, and `stable` has not moved.
+  writeFileSync(join(repository, 'upstream.sh'), `case $1 in --*) exit ;; esac; cat answer.txt; exit ${code}`)
+  const scripts = { upstream: 'sh upstream.sh' }
   writeFileSync(join(repository, 'package.json'), JSON.stringify({ scripts }))
   api.changes.length = 0
   const { jobs, summary } = await runWorkflow({

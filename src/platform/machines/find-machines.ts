@@ -38,5 +38,8 @@ export const findSource = async (
 ): Promise<MachineSource> => ((await findOwnMachines(ssm, cluster)).length ? ownMachines : ec2Machines)
 
 /** The load balancer of a cluster; undefined if it has none. */
-export const findBalancer = async (aws: AwsClients, cluster: string): Promise<Balancer | undefined> =>
-  (await findNlb(aws, cluster)) ?? (await findPair(aws, cluster))
+export const findBalancer = async (
+  aws: AwsClients,
+  cluster: string,
+  lookUpNlb = () => findNlb(aws, cluster),
+): Promise<Balancer | undefined> => (await lookUpNlb()) ?? (await findPair(aws, cluster))
