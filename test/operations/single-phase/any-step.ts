@@ -125,7 +125,9 @@ function describeCluster({ account, machines, time, world }, results, name) {
       ...new Set(
         scripts
           .filter((script) => SHOWS_SETTINGS.includes(script.name))
-          .map(({ settings: { CILIUM_MANIFEST, NODES, SERVERS, WIREGUARD, ...rest } }) => JSON.stringify(rest)),
+          .map(({ settings: { CILIUM_MANIFEST, NODES, SERVERS, WIREGUARD, ...rest } }) =>
+            JSON.stringify(rest),
+          ),
       ),
     ].sort(Intl.Collator().compare),
     joins:
