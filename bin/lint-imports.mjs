@@ -123,9 +123,9 @@ const QUESTIONS = [
     askedIn: [
       /^platform\/machines\/|^phases\/machine-lifecycle\.ts$|^decisions\/state\/nodes\.ts$|^migrations\//,
       // Without stored settings, the machines tell which kind was chosen.
-      /^context\/infer-settings\.ts$|^decisions\/state\/guess-topology\.ts$/,
+      /^settings\/observe\/infer-settings\.ts$|^decisions\/state\/guess-topology\.ts$/,
       // Rules for which settings may be combined name the setting.
-      /^decisions\/settings\/|^(features\/[\w-]+|decisions\/balancer)\/[\w-]+-faults\.ts$/,
+      /^settings\/(table|values|validate|stored|resolve)\/|^(features\/[\w-]+|decisions\/balancer)\/[\w-]+-faults\.ts$/,
     ],
     instead: 'MachineSource in src/platform/machines, or MachineLifecycle in src/phases',
   },

@@ -11,7 +11,7 @@ const LISTS = [
   'entry/other-entry-points.ts',
   'operations/start-table.ts',
   'actions/verify-ha/checks/all-checks.ts',
-  'decisions/settings/inputs.ts',
+  'settings/table/inputs.ts',
   'decisions/permissions/all-permissions.ts',
   'context/destroy.ts',
   // The implementations of MachineSource, MachineLifecycle and Cloud.
@@ -31,7 +31,7 @@ export const EXCEPTIONS = {
   'actions/teardown/operation.ts': ['saves'],
   'actions/verify-ha/verify-cluster.ts': ['backups', 'diagnosis', 'drills'],
   'actions/verify-ha/verify-inputs.ts': ['drills'],
-  'context/resolve-settings.ts': ['backups', 'saves'],
+  'settings/observe/observe.ts': ['backups', 'saves'],
 }
 
 const IMPORT = /(?:from|import\(?) ?'(\.[^']+)'/g
@@ -46,10 +46,14 @@ const featureOf = (file) => /^features\/([^/]+)\//.exec(file)?.[1]
 const hasDerivedLayer = (file) =>
   /^(features\/[^/]+\/(scripts\/.+|[^/]+)|migrations\/[^/]+|\.\.\/.+)$/.test(file)
 
+/** The folders of `settings` that only compute. The rest of it reads and writes. */
+const PURE_SETTINGS = ['table', 'values', 'validate', 'stored', 'resolve']
+
 /** The layer of a file of the core, or undefined if it is in an unknown folder. */
 function layerInCore(file) {
   const [folder, ...rest] = file.split('/')
   if (!rest.length || /\/(definition|command)\.ts$/.test(file)) return 'entry'
+  if (folder === 'settings') return PURE_SETTINGS.includes(rest[0]) ? 'decisions' : 'context'
   if (folder !== 'actions') return LAYERS.find((layer) => layer === folder)
   if (rest[1] === 'operation.ts') return 'operations'
   return rest[0] === 'verify-ha' ? 'verify' : 'phases'

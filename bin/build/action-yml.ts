@@ -1,8 +1,8 @@
 import { stringify } from 'yaml'
 import * as z from 'zod'
-import { keptNames } from '../../src/decisions/settings/kept-settings.ts'
-import { settings } from '../../src/decisions/settings/settings.ts'
 import type { ActionDefinition } from '../../src/runtime/define-action.ts'
+import { keptNames } from '../../src/settings/stored/kept-settings.ts'
+import { settings } from '../../src/settings/table/settings.ts'
 import { target } from './esbuild-options.ts'
 
 export interface InputRow {

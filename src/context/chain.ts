@@ -1,20 +1,20 @@
 import { createHash } from 'node:crypto'
-import { describeSteps, isLate, stepOf } from '../decisions/settings/chain-steps.ts'
-import { unappliedChange } from '../decisions/settings/desired-settings.ts'
-import { type KnownSettings, knownOf, pick } from '../decisions/settings/kept-settings.ts'
 import type { Chain, JobCluster } from '../platform/github/job-files.ts'
 import { readJobClusters, updateJobCluster } from '../platform/github/job-records.ts'
 import type { Env } from '../platform/github/job-store.ts'
 import type { ActionIo } from '../runtime/define-action.ts'
 import { distinct } from '../runtime/distinct.ts'
 import { type Given, NOT_GIVEN } from '../runtime/inputs.ts'
-import type { Context } from './context.ts'
-import { readRequest } from './read-spec.ts'
+import { readRequest } from '../settings/read-request.ts'
+import { unappliedChange } from '../settings/resolve/desired-settings.ts'
+import { type KnownSettings, knownOf, pick } from '../settings/stored/kept-settings.ts'
+import { describeSteps, isLate, stepOf } from '../settings/table/chain-steps.ts'
+import type { ClusterRef, Context, ResolvedContext } from './context.ts'
 
 // The six actions do together what the root action does. The cluster stores most settings, and the job passes on the rest.
 
 /** What earlier steps of this job have noted about the cluster. */
-export const findJobCluster = ({ aws, spec }: Context, env: Env): Partial<JobCluster> =>
+export const findJobCluster = ({ aws, spec }: Context<ClusterRef>, env: Env): Partial<JobCluster> =>
   readJobClusters(env).find(
     ({ name, chain }) => name === spec.clusterName && (!chain || chain.region === aws.region),
   ) ?? {}
@@ -45,14 +45,14 @@ const OF_EACH_STEP = ['timeout', 'hold-on-failure']
  * as pending, and nodes that join in this run get them.
  */
 export function passOnSettings(
-  context: Context,
+  context: ResolvedContext,
   env: Env,
   { step, given, start }: { step: string; given: Given; start?: Partial<Chain> },
 ): void {
   const { aws, changes, clock, spec } = context
   const { chain, seen = [] } = findJobCluster(context, env)
   const isLast = step === 'install-cilium'
-  const chosen = changes?.chosen ?? {}
+  const chosen = changes.chosen
   const isPassedOn = (name: string) =>
     OF_EACH_STEP.includes(name)
       ? (given[name] ?? NOT_GIVEN) === NOT_GIVEN

@@ -1,4 +1,3 @@
-import type { ClusterSpec } from '../decisions/settings/spec.ts'
 import type { ClusterNodes } from '../decisions/state/nodes.ts'
 import type { AwsClients } from '../platform/aws/clients.ts'
 import type { Balancer } from '../platform/balancer/balancer.ts'
@@ -6,8 +5,9 @@ import type { Env } from '../platform/github/job-store.ts'
 import type { RunIdentity } from '../platform/github/run-identity.ts'
 import type { NodeRunner } from '../platform/nodes/node-runner.ts'
 import type { Waiter } from '../runtime/wait-for.ts'
+import type { SettingChanges } from '../settings/resolve/resolve.ts'
+import type { ClusterSpec, RunSettings } from '../settings/table/spec.ts'
 import type { Copy } from './copy.ts'
-import type { SettingChanges } from './resolve-settings.ts'
 
 /** What a run needs to find a cluster, and to keep, report or delete it. */
 export type ClusterRef = Pick<ClusterSpec, 'clusterName'>
@@ -21,10 +21,6 @@ export interface Context<Spec extends ClusterRef = ClusterSpec> extends Waiter {
   readonly spec: Spec
   readonly aws: AwsClients
   readonly runner: NodeRunner
-  /** What this run changes in the cluster's settings; `spec` has the result. Undefined for a run without settings. */
-  readonly changes?: SettingChanges
-  /** The saved cluster that this one is a copy of, until it has started for the first time. */
-  readonly copy?: Copy | undefined
   /** The variables of the job, whose files have what its earlier steps were given. */
   readonly env?: Env
   /** The current run, for tags. */
@@ -33,4 +29,15 @@ export interface Context<Spec extends ClusterRef = ClusterSpec> extends Waiter {
   nodes(): Promise<ClusterNodes>
   /** The cluster's load balancer, undefined when there is none. Each call queries AWS. */
   balancer(): Promise<Balancer | undefined>
+}
+
+/** A run before its settings are resolved. It has only those that no cluster stores. */
+export type OpenedContext = Context<RunSettings>
+
+/** A run that changes a cluster. Its `spec` is final. */
+export interface ResolvedContext extends Context {
+  /** What this run changes in the cluster's settings. */
+  readonly changes: SettingChanges
+  /** The saved cluster that this one is a copy of, until it has started for the first time. */
+  readonly copy?: Copy | undefined
 }

@@ -33,7 +33,7 @@ import { moveExpiry } from '../platform/nodes/move-expiry.ts'
 import { removeMember } from '../platform/nodes/scripts.ts'
 import { firstLineOf, UserError } from '../runtime/errors.ts'
 import { step } from '../runtime/next-step.ts'
-import type { Context } from './context.ts'
+import type { Context, ResolvedContext } from './context.ts'
 import { needingOnlyEc2 } from './needing-only-ec2.ts'
 import { fetchFirstTags } from './ownership.ts'
 
@@ -137,14 +137,17 @@ export const protectedCluster = (cluster: string): UserError =>
   )
 
 /** Why a node may be removed: the user has set the number of nodes of its role, in this run or in one that was interrupted. */
-export function reasonToRemove({ changes }: Context, { role, leaving }: ClusterNode): Reason | undefined {
+export function reasonToRemove(
+  { changes }: ResolvedContext,
+  { role, leaving }: ClusterNode,
+): Reason | undefined {
   const sizes = role === 'server' ? ['servers'] : ['agents', 'node-groups']
-  const by = leaving ? 'an earlier scale' : sizes.find((name) => name in (changes?.chosen ?? {}))
+  const by = leaving ? 'an earlier scale' : sizes.find((name) => name in changes.chosen)
   return by === undefined ? undefined : { because: 'named', by }
 }
 
 /** Allows the removal of a node. A removal that has begun is finished even if the cluster is protected now. @throws UserError if it may not leave */
-export async function permitRemoval(context: Context, node: ClusterNode): Promise<Permit> {
+export async function permitRemoval(context: ResolvedContext, node: ClusterNode): Promise<Permit> {
   const reason = reasonToRemove(context, node)
   if (!reason) throw new Error(`nobody has asked to remove ${node.name}`)
   return node.leaving
@@ -263,8 +266,8 @@ export function permitRestore({ spec }: Context) {
 }
 
 /** The scripts that wipe a machine for its image. @throws Error if it is the user's own, or its cluster has ever started */
-export function permitBaking({ changes }: Context, machine: ClusterNode) {
-  if (!sourceOf(machine).isDisposable || (changes?.progress ?? 'new') !== 'new')
+export function permitBaking({ changes }: ResolvedContext, machine: ClusterNode) {
+  if (!sourceOf(machine).isDisposable || changes.progress !== 'new')
     throw new Error(`${machine.name} was not launched for an image`)
   return { importImages, forgetMachine }
 }

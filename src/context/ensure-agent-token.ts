@@ -1,13 +1,13 @@
 import { names } from '../decisions/state/names.ts'
 import { withAgentToken } from '../migrations/shared-token.ts'
 import { ensureSecret, readSecret } from '../platform/aws/parameters.ts'
-import type { Context } from './context.ts'
+import type { ResolvedContext } from './context.ts'
 import { ownerTags } from './ownership.ts'
 import { fetchServerTokens } from './restore-tokens.ts'
 import { tokenSecret, warnAboutSharedToken } from './token-secret.ts'
 
 /** Recreates the parameter with the agents' token if it is missing. */
-export async function ensureAgentToken(context: Context): Promise<void> {
+export async function ensureAgentToken(context: ResolvedContext): Promise<void> {
   const { aws, spec } = context
   const name = names.agentToken(spec.clusterName)
   if (await readSecret(aws.ssm, name)) return

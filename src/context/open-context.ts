@@ -1,4 +1,3 @@
-import type { ClusterSpec } from '../decisions/settings/spec.ts'
 import { clusterNodes } from '../decisions/state/nodes.ts'
 import { type AwsClients, awsClients } from '../platform/aws/clients.ts'
 import { currentCloud } from '../platform/aws/cloud.ts'
@@ -16,6 +15,7 @@ import type { ActionIo } from '../runtime/define-action.ts'
 import { UserError } from '../runtime/errors.ts'
 import { DETAIL } from '../runtime/events.ts'
 import { shareCalls } from '../runtime/share-calls.ts'
+import type { ClusterSpec } from '../settings/table/spec.ts'
 import type { ClusterRef, Context } from './context.ts'
 
 export type ContextIo = Pick<ActionIo, 'log' | 'clock' | 'signal' | 'env'>

@@ -16,14 +16,22 @@ import { findRole } from '../platform/aws/roles.ts'
 import { findSecurityGroups } from '../platform/aws/security-groups.ts'
 import { tagsOf } from '../platform/aws/tag-list.ts'
 import { sourceFor, sourceOf } from '../platform/machines/find-machines.ts'
-import type { Context } from './context.ts'
+import type { ClusterRef, Context, ResolvedContext } from './context.ts'
 
 /**
  * The tags of all the cluster's resources. A run that continues another one's work reads them from the security groups, which
  * are created first: with the same tags a repeated launch is idempotent, and does not create a second machine.
  */
-export async function ownership(context: Context, view = context.changes?.view): Promise<Ownership> {
-  const { spec, aws, changes, run } = context
+export const ownership = (context: ResolvedContext): Promise<Ownership> =>
+  readOwnership(context, context.changes)
+
+/** @param known what gives a cluster without tags its expiry: the one that the run asks for, or else that of its other resources */
+export async function readOwnership(
+  context: Context,
+  known: { readonly expiresAt?: number | undefined; readonly view?: ClusterView | undefined },
+): Promise<Ownership> {
+  const { spec, aws, run } = context
+  const { view } = known
   const tags = await fetchFirstTags(aws, spec.clusterName)
   const { [tagKeys.run]: id = run.id, [tagKeys.repository]: repository = run.repository } = tags
   const expiresAt = timeOfTag(tags[tagKeys.expiresAt])
@@ -31,7 +39,7 @@ export async function ownership(context: Context, view = context.changes?.view):
   const customTags = inheritTags(tags, userTags(spec.tags))
   const owner = { cluster: spec.clusterName, run: id, repository, customTags }
   if (!Number.isNaN(expiresAt)) return { ...owner, expiresAt }
-  return { ...owner, expiresAt: changes?.expiresAt ?? (view?.expiresAt || fallbackExpiry(context, view)) }
+  return { ...owner, expiresAt: known.expiresAt ?? (view?.expiresAt || fallbackExpiry(context, view)) }
 }
 
 /** For a cluster that has lost its expiry tags, in a run that doesn't set its lifetime. */
@@ -41,13 +49,14 @@ function fallbackExpiry({ clock, spec }: Context, view: ClusterView | undefined)
 }
 
 /** The tags for a new resource of the cluster. */
-export const ownerTags = async (context: Context): Promise<Tags> => clusterTags(await ownership(context))
+export const ownerTags = async (context: ResolvedContext): Promise<Tags> =>
+  clusterTags(await ownership(context))
 
 /**
  * The expiry of a cluster in milliseconds since the epoch. An interrupted run may have moved only some tags; then the latest counts, as for a sweep.
  * The tag of an EC2 instance says what its timer has. `latest` is undefined if nothing has the tag.
  */
-export async function readExpiry(context: Context, nodes: ClusterNodes, view?: ClusterView) {
+export async function readExpiry(context: Context<ClusterRef>, nodes: ClusterNodes, view?: ClusterView) {
   const timers = allNodes(nodes)
     .filter((node) => sourceOf(node).hasTimers)
     .map(({ expiresAt }) => expiresAt)

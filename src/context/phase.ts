@@ -1,18 +1,18 @@
 import { steadyNow } from '../runtime/clock.ts'
-import type { Context } from './context.ts'
+import type { Context, ResolvedContext } from './context.ts'
 
 /** A step that creates or changes something. It is idempotent: it checks first what is done already. */
 export interface Phase {
   /** The name of the phase in the log, and of its action. */
   readonly name: string
-  run(context: Context): Promise<void>
+  run(context: ResolvedContext): Promise<void>
 }
 
 /** A plain function stands for work that is too small for its own line on the screen. */
-export type Phases = readonly (Phase | ((context: Context) => Promise<unknown>))[]
+export type Phases = readonly (Phase | ((context: ResolvedContext) => Promise<unknown>))[]
 
 /** Runs phases one after another. */
-export async function runPhases(phases: Phases, context: Context): Promise<void> {
+export async function runPhases(phases: Phases, context: ResolvedContext): Promise<void> {
   for (const phase of phases)
     await (typeof phase === 'function'
       ? phase(context)

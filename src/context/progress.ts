@@ -1,15 +1,13 @@
 import { type ApiAddress, parseKubeconfig, toBase64 } from '../decisions/state/kubeconfig.ts'
 import { names } from '../decisions/state/names.ts'
+import type { StartProgress } from '../decisions/state/start-progress.ts'
 import { readSecret, replaceSecret } from '../platform/aws/parameters.ts'
 import { sourceFor } from '../platform/machines/find-machines.ts'
 import { advice } from '../runtime/advice.ts'
 import { messageOf, UserError } from '../runtime/errors.ts'
 import type { Log } from '../runtime/log.ts'
 import { creatingStep, step } from '../runtime/next-step.ts'
-import type { ClusterRef, Context } from './context.ts'
-
-/** How far a cluster has come. `replaced`: it had started and was lost, and the restore that takes its place is not finished. */
-export type StartProgress = 'new' | 'started' | 'replaced'
+import type { ClusterRef, Context, ResolvedContext } from './context.ts'
 
 // Stored in place of the kubeconfig, because the role that deploys may overwrite a parameter but not delete it.
 const LOST = 'lost'
@@ -37,14 +35,14 @@ const markReplaced = ({ aws, spec }: Pick<Context, 'aws' | 'spec'>): Promise<voi
   replaceSecret(aws.ssm, { name: names.kubeconfig(spec.clusterName), value: LOST, kmsKey: spec.kmsKey })
 
 /** The error for a cluster without a server that has its data: an empty cluster must not take its place. */
-export const lostCluster = ({ spec, changes }: Context): UserError => {
+export const lostCluster = ({ spec, changes }: ResolvedContext): UserError => {
   const { clusterName, backupTo = 's3://BUCKET/FOLDER' } = spec
   const { causes, remedy } = sourceFor(spec).wording.lost()
-  const message = `${clusterName} no longer has a server with its data. ${changes?.wasProtected ? 'Its' : 'The cluster has expired, or its'} servers ${causes}`
+  const message = `${clusterName} no longer has a server with its data. ${changes.view.isProtected ? 'Its' : 'The cluster has expired, or its'} servers ${causes}`
   const backups = `${backupTo.replace(/\/$/, '')}/${clusterName}`
   return new UserError(message, {
     code: 'cluster-lost',
-    hint: `${remedy} Go on only if the data is really gone. To restore a backup under this name, run ${creatingStep('cluster', { 'restore-from': backups, isolate: false })}. To discard the cluster and its volumes and start an empty one, run ${step('teardown', changes?.wasProtected ? { protect: false } : {})} first.`,
+    hint: `${remedy} Go on only if the data is really gone. To restore a backup under this name, run ${creatingStep('cluster', { 'restore-from': backups, isolate: false })}. To discard the cluster and its volumes and start an empty one, run ${step('teardown', changes.view.isProtected ? { protect: false } : {})} first.`,
   })
 }
 
@@ -72,6 +70,6 @@ export async function readApiAddress(
 }
 
 /** A restore onto a cluster that has run before replaces that cluster. */
-export async function markIfReplaced(context: Context): Promise<void> {
-  if (context.changes?.progress === 'started') await markReplaced(context)
+export async function markIfReplaced(context: ResolvedContext): Promise<void> {
+  if (context.changes.progress === 'started') await markReplaced(context)
 }

@@ -1,5 +1,4 @@
 import { DEFAULT_MINOR } from '../decisions/rke2/default-minor.ts'
-import type { ClusterSpec } from '../decisions/settings/spec.ts'
 import { isPrivateHost } from '../decisions/values/private-host.ts'
 import {
   artifactsUrl,
@@ -15,6 +14,7 @@ import { hintOf, messageOf, UserError } from '../runtime/errors.ts'
 import { fetchWithRetry, type HttpAnswer, httpRequest } from '../runtime/http-request.ts'
 import type { Log } from '../runtime/log.ts'
 import { describeCause, PAUSES_SECONDS, type RetryOptions } from '../runtime/retry-request.ts'
+import type { ClusterSpec } from '../settings/table/spec.ts'
 
 const TIMEOUT_MS = 15_000
 // Some mirrors are reachable from the nodes only. Don't wait long for them.

@@ -1,10 +1,10 @@
-import type { ClusterSpec } from '../decisions/settings/spec.ts'
 import { isNotFound } from '../platform/aws/errors.ts'
 import { retry } from '../platform/aws/retry.ts'
 import { DeadlineError, type NodeRunner } from '../platform/nodes/node-runner.ts'
 import { countdown } from '../runtime/countdown.ts'
 import { thisStep } from '../runtime/next-step.ts'
 import { type Polling, type Probe, type Wait, waitFor } from '../runtime/wait-for.ts'
+import type { ClusterSpec } from '../settings/table/spec.ts'
 import type { Context } from './context.ts'
 
 // AWS recommends retries for up to a minute (EC2 API, eventual consistency); half as much again to be safe.

@@ -9,7 +9,6 @@ import type { Context } from './context.ts'
 
 const answer = z.record(z.string(), reportedVersion)
 
-/** The version of RKE2 by the name of each server. */
 const serverVersions = (withinSeconds: number) =>
   defineScript({
     name: 'server-versions',
@@ -19,38 +18,43 @@ const serverVersions = (withinSeconds: number) =>
     timeoutSeconds: 30,
   })
 
-/**
- * Returns a context whose servers have the version that runs on them. Their tags have the version that they were launched with, and RKE2 may have
- * been upgraded since. Agents, and servers without a Node, get the version of the oldest server, which a repair installs there.
- * If no API server answers, the versions in the tags are used.
- * @param found the machines, if the caller has just read them
- */
-export async function withRunningVersions<Reach extends Pick<Context, 'nodes' | 'runner'>>(
-  context: Reach,
-  found?: ClusterNodes,
-  { mayLackQuorum }: { mayLackQuorum?: boolean | undefined } = {},
-): Promise<Reach> {
+/** The version of RKE2 by the name of each server. */
+export type RunningVersions = z.output<typeof answer>
+
+/** Undefined if no API server answers. */
+export async function readVersions(
+  context: Pick<Context, 'runner'>,
+  nodes: ClusterNodes,
+  { mayLackQuorum = false } = {},
+): Promise<RunningVersions | undefined> {
   // Ten seconds outlast an election of etcd.
-  const withinSeconds = mayLackQuorum ? 1 : 10
-  const [versions] = await askServers(
-    context,
-    found ?? (await context.nodes()),
-    serverVersions(withinSeconds),
-  )
-  if (!versions) return context
+  const [versions] = await askServers(context, nodes, serverVersions(mayLackQuorum ? 1 : 10))
+  return versions
+}
+
+/**
+ * Gives servers the version that runs on them. Their tags have the version that they were launched with, and RKE2 may have been
+ * upgraded since. Agents, and servers without a Node, get the version of the oldest server, which a repair installs there.
+ */
+export function withVersions(nodes: ClusterNodes, versions: RunningVersions | undefined): ClusterNodes {
+  if (!versions) return nodes
   const [oldest] = Object.values(versions).filter(Boolean).toSorted(compareVersions)
   const withVersion = (node: ClusterNode) => ({
     ...node,
     rke2Version: versions[node.name] || oldest || node.rke2Version,
   })
-  return {
-    ...context,
-    nodes: async () => {
-      const nodes = await context.nodes()
-      return { ...nodes, servers: nodes.servers.map(withVersion), agents: nodes.agents.map(withVersion) }
-    },
-  }
+  return { ...nodes, servers: nodes.servers.map(withVersion), agents: nodes.agents.map(withVersion) }
 }
+
+export const usingVersions = <Reach extends Pick<Context, 'nodes'>>(
+  context: Reach,
+  versions: RunningVersions | undefined,
+): Reach => ({ ...context, nodes: async () => withVersions(await context.nodes(), versions) })
+
+/** Returns a context whose nodes have the versions that run now. If no API server answers, they have those in their tags. */
+export const withRunningVersions = async <Reach extends Pick<Context, 'nodes' | 'runner'>>(
+  context: Reach,
+): Promise<Reach> => usingVersions(context, await readVersions(context, await context.nodes()))
 
 export const askServers = <Answer>(
   context: Pick<Context, 'runner'>,

@@ -1,10 +1,10 @@
 import { findSuspects, hideSecretValues, placesOf, withSuspects } from '../decisions/failures/suspects.ts'
 import { isDocument, listUserSettings, type UserSetting } from '../decisions/failures/user-settings.ts'
-import type { ClusterSpec } from '../decisions/settings/spec.ts'
 import { jobFiles } from '../platform/github/job-files.ts'
 import type { Env } from '../platform/github/job-store.ts'
 import { briefOf, failuresOf, UserError } from '../runtime/errors.ts'
 import { type Given, NOT_GIVEN } from '../runtime/inputs.ts'
+import type { ClusterSpec } from '../settings/table/spec.ts'
 import { openSettings } from './settings-source.ts'
 
 type ByInput = Record<string, UserSetting[]>

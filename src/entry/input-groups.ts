@@ -1,7 +1,7 @@
 import { verifyInputs, waitForInput } from '../actions/verify-ha/verify-inputs.ts'
-import { cloudInput } from '../decisions/settings/cloud-input.ts'
-import { settingNames } from '../decisions/settings/inputs.ts'
-import { jobStatusInput } from '../decisions/settings/lifetime.ts'
+import { cloudInput } from '../settings/table/cloud-input.ts'
+import { settingNames } from '../settings/table/inputs.ts'
+import { jobStatusInput } from '../settings/table/lifetime.ts'
 import { confirmTtlInput } from './inputs-of.ts'
 
 /** Names of inputs by subject, the most important first: for docs/inputs.md and the help of the command line. */

@@ -1,13 +1,13 @@
 import * as z from 'zod'
 import { measurementFaults, verifyFaults } from '../actions/verify-ha/verify-inputs.ts'
-import type { InputError } from '../decisions/settings/settings.ts'
-import { setupFaults } from '../decisions/settings/setup-faults.ts'
-import { validateSettings } from '../decisions/settings/spec.ts'
-import { defaultCounts } from '../decisions/settings/topology.ts'
 import { flag } from '../decisions/values/values.ts'
 import { selectionFaults } from '../platform/machines/selection.ts'
 import { type InputRules, inputRules } from '../runtime/inputs.ts'
 import { isJobFile, textOrFile } from '../runtime/read-text-file.ts'
+import type { InputError } from '../settings/table/settings.ts'
+import { validateSettings } from '../settings/table/spec.ts'
+import { defaultCounts } from '../settings/table/topology.ts'
+import { setupFaults } from '../settings/validate/setup-faults.ts'
 
 export const dryRunInput = flag.prefault('false').meta({ shortHelp: 10 })
 

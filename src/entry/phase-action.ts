@@ -1,7 +1,7 @@
 import type * as z from 'zod'
-import { inputsFor } from '../decisions/settings/inputs.ts'
 import type { PhaseName } from '../operations/single-phase.ts'
 import type { ActionIo } from '../runtime/define-action.ts'
+import { inputsFor } from '../settings/table/inputs.ts'
 import { defineOperation, endJob, type OperationDefinition, runInFrame } from './define-operation.ts'
 import { inputsOf } from './inputs-of.ts'
 import { clusterOutputs, failureOutput } from './outputs.ts'

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto'
-import { type KnownSettings, keptNames, UNKNOWN } from '../decisions/settings/kept-settings.ts'
 import { type Tags, tagKeys } from '../decisions/state/tags.ts'
+import { type KnownSettings, keptNames, UNKNOWN } from '../settings/stored/kept-settings.ts'
 
 // Up to 20440be9, a cluster had no stored settings. At most, the tags of its join token had a short hash of each. The hashes stay in the tags, so
 // a value that was unknown is recognized when the user gives it.

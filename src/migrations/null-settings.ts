@@ -1,4 +1,4 @@
-import { defaults } from '../decisions/settings/spec.ts'
+import { defaults } from '../settings/table/spec.ts'
 
 /** The stored settings whose values are unknown, where 2e1b13ca wrote null for that. A setting with a default can't be unused. */
 export const unknownAsNull = (values: Readonly<Record<string, unknown>>): string[] =>

@@ -1,4 +1,4 @@
-import type { ExpectedNodes } from '../decisions/settings/labels-and-taints.ts'
+import type { ExpectedNodes } from '../settings/values/labels-and-taints.ts'
 
 // Up to release ebf14cc4, labels and taints in a YAML mapping lost their spelling: nodes that joined then have `7` for `07`, and `2` for `2.0`.
 

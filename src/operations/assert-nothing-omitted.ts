@@ -1,24 +1,25 @@
-import type { Context } from '../context/context.ts'
-import { agentGroups } from '../decisions/settings/agent-groups.ts'
-import { describeGroupChoice, omittedGroups } from '../decisions/settings/group-changes.ts'
-import { parseSettings } from '../decisions/settings/kept-settings.ts'
-import { omittedComponents } from '../decisions/settings/omitted-components.ts'
-import type { InputError } from '../decisions/settings/settings.ts'
-import { specOf } from '../decisions/settings/spec.ts'
+import type { ResolvedContext } from '../context/context.ts'
 import { UserError } from '../runtime/errors.ts'
 import { pluralize } from '../runtime/pluralize.ts'
+import { describeGroupChoice, omittedGroups } from '../settings/resolve/group-changes.ts'
+import type { Intent } from '../settings/resolve/intent.ts'
+import { parseSettings } from '../settings/stored/kept-settings.ts'
+import type { InputError } from '../settings/table/settings.ts'
+import { specOf } from '../settings/table/spec.ts'
+import { omittedComponents } from '../settings/validate/omitted-components.ts'
+import { agentGroups } from '../settings/values/agent-groups.ts'
 
 /**
  * A new value of a setting replaces the whole previous one, but omitting a part must not remove it.
- * @param confirmsRemovals whether the operation itself asks before it removes a group of agents
  * @throws UserError if a running cluster would lose a component or a group
  */
-export async function assertNothingOmitted(context: Context, confirmsRemovals = false): Promise<void> {
+export async function assertNothingOmitted(context: ResolvedContext, intent: Intent): Promise<void> {
   const { changes, spec } = context
-  if (changes?.progress !== 'started' || !changes.view.hasNodes) return
+  if (changes.progress !== 'started' || !changes.view.hasNodes) return
   const faults = [
     ...omittedComponents(specOf(parseSettings(changes.stored ?? '{}')), spec),
-    ...(confirmsRemovals ? [] : await groupFaults(context)),
+    // `scale` asks before it removes a group.
+    ...(intent === 'scale' ? [] : await groupFaults(context)),
   ]
   if (!faults.length) return
   const lines = faults.map(({ input, message }) => `  ${input}: ${message}`)
@@ -29,8 +30,8 @@ export async function assertNothingOmitted(context: Context, confirmsRemovals = 
   })
 }
 
-async function groupFaults({ changes, nodes, spec }: Context): Promise<InputError[]> {
-  if (!changes || !('node-groups' in changes.chosen)) return []
+async function groupFaults({ changes, nodes, spec }: ResolvedContext): Promise<InputError[]> {
+  if (!('node-groups' in changes.chosen)) return []
   const defined = agentGroups(spec).map(({ name }) => name)
   return omittedGroups(changes.chosen, (await nodes()).agents)
     .filter(({ name }) => !defined.includes(name))

@@ -12,7 +12,6 @@ import {
   SYSTEM_SECONDS,
 } from '../decisions/failures/components.ts'
 import { type Crash, isNeeded, watchCrashes } from '../decisions/failures/crash-loop.ts'
-import { INGRESS_PORTS } from '../decisions/settings/exposed-ports.ts'
 import { secondsToProbe } from '../phases/nodes/probe-pace.ts'
 import { causeReporter, describeCause } from '../phases/nodes/report-causes.ts'
 import { componentFailure, crashFailure } from '../platform/nodes/node-failure.ts'
@@ -22,6 +21,7 @@ import { throwAll, UserError } from '../runtime/errors.ts'
 import { shorten } from '../runtime/name-ranges.ts'
 import { thisStep } from '../runtime/next-step.ts'
 import { waitFor } from '../runtime/wait-for.ts'
+import { INGRESS_PORTS } from '../settings/values/exposed-ports.ts'
 
 /** A Service whose pods are ready answers well within this time. After it, the checks find out why it doesn't. */
 const SILENT_SECONDS = 45

@@ -17,7 +17,6 @@ import { permitExpiry } from '../context/destroy.ts'
 import { needingOnlyEc2 } from '../context/needing-only-ec2.ts'
 import type { TeardownContext } from '../context/teardown-context.ts'
 import { describeRemains, mayCostMoney } from '../decisions/failures/remaining-costs.ts'
-import type { ClusterSpec } from '../decisions/settings/spec.ts'
 import { viewOf } from '../decisions/state/cluster-view.ts'
 import { describeDoubt, doubtMarkdown } from '../decisions/state/doubt.ts'
 import { BACKSTOP_SECONDS, NEVER, neverExpires, timeFrom, UNLIMITED } from '../decisions/state/expiry.ts'
@@ -34,6 +33,7 @@ import type { ActionIo } from '../runtime/define-action.ts'
 import { describeError, JobFailure } from '../runtime/errors.ts'
 import { plain } from '../runtime/markdown-table.ts'
 import { step } from '../runtime/next-step.ts'
+import type { ClusterSpec } from '../settings/table/spec.ts'
 
 interface JobDeletion extends Pick<TeardownContext, 'postpone' | 'proven'> {
   readonly lease: LeaseContext

@@ -1,13 +1,12 @@
 import { assertRolesExist, repairRoles } from '../actions/provision-nodes/repair-roles.ts'
 import { publishReport } from '../actions/verify-ha/publish-report.ts'
 import { endVerification, readPending } from '../actions/verify-ha/verify-cluster.ts'
-import { verifyRun } from '../actions/verify-ha/verify-run.ts'
+import { endStart, verifyRun } from '../actions/verify-ha/verify-run.ts'
 import { assertOwner } from '../context/assert-owner.ts'
-import type { Context } from '../context/context.ts'
+import type { Context, OpenedContext, ResolvedContext } from '../context/context.ts'
 import { openContext } from '../context/open-context.ts'
 import { ownership } from '../context/ownership.ts'
 import { runPhases, runSteps } from '../context/phase.ts'
-import { readRequest } from '../context/read-spec.ts'
 import { withRunningVersions } from '../context/running-versions.ts'
 import { noteUserSettings, pointToSettings, readUserSettings } from '../context/user-settings.ts'
 import { withRenewedCredentials } from '../context/with-renewed-credentials.ts'
@@ -16,8 +15,7 @@ import { isSameRun } from '../decisions/state/lease.ts'
 import { prepareRecording, startRecording } from '../features/diagnosis/recording.ts'
 import { assertSameCluster } from '../phases/assert-same-cluster.ts'
 import { closeAbandoned } from '../phases/close-addresses.ts'
-import { withExpiryExtended } from '../phases/lifetime/ensure-expiry.ts'
-import { askEarly } from '../phases/nodes/ask-early.ts'
+import { withRequestedExpiry } from '../phases/lifetime/ensure-expiry.ts'
 import { currentCloud } from '../platform/aws/cloud.ts'
 import { canFallBack } from '../platform/aws/fallback.ts'
 import { callerIdentity } from '../platform/aws/identity.ts'
@@ -25,12 +23,13 @@ import { expectDeletion } from '../platform/github/job-deletions.ts'
 import type { JobRecord } from '../platform/github/job-files.ts'
 import { noteUse } from '../platform/github/job-records.ts'
 import { runUrl } from '../platform/github/run-url.ts'
-import { cacheProbes } from '../platform/nodes/cache-probes.ts'
 import { deferAbort } from '../runtime/defer-abort.ts'
 import type { ActionIo } from '../runtime/define-action.ts'
 import { firstLineOf } from '../runtime/errors.ts'
 import type { Parsed } from '../runtime/inputs.ts'
 import { thisStep } from '../runtime/next-step.ts'
+import { readRequest } from '../settings/read-request.ts'
+import { repairsRoles, reportsCluster } from '../settings/resolve/intent.ts'
 import { type Operation, type Plan, planOperation, type Work } from './operation.ts'
 import { setClusterOutputs } from './outputs.ts'
 import { withClusterLease } from './with-cluster-lease.ts'
@@ -49,9 +48,9 @@ export async function operate<Inputs extends Parsed, Planned extends Plan, Outpu
   const deferred = deferAbort(given.signal)
   // The frame sets only outputs that the operation has asked for.
   const io = { ...(given as ActionIo<string>), signal: deferred.signal, deferred }
-  const plan = async (opened: Context) => {
+  const plan = async (opened: OpenedContext) => {
     const planned = await planOperation(operation, opened, { options: inputs, requested })
-    if (operation.reportsSteps) io.output('steps', JSON.stringify(planned.plan.steps))
+    if ('dry-run' in inputs) io.output('steps', JSON.stringify(planned.plan.steps))
     return planned
   }
   if (inputs['dry-run']) {
@@ -65,15 +64,13 @@ export async function operate<Inputs extends Parsed, Planned extends Plan, Outpu
   // may change hands meanwhile.
   await assertOwner(openContext({ clusterName, clusterOwner, awsRegion, timeout }, io))
   if (!io.isWholeJob) noteUserSettings(spec.clusterName, inputs.given, io.env)
-  const leased = { ...io, shares: operation.sharesCluster }
+  const leased = { ...io, shares: operation.intent === 'use' }
   return withClusterLease(spec, leased, async (opened, note) => {
     const run = async () => {
       const startedAt = io.clock.now()
       await assertSameCluster(opened.aws, spec.clusterName, io)
-      await (operation.repairsRoles ? repairRoles : assertRolesExist)(opened)
-      // Only the phases get the cache: checks, drills and changes must see how the nodes change.
-      const runner = operation.cachesProbes ? cacheProbes(opened.runner) : opened.runner
-      if (runner !== opened.runner) void askEarly({ ...opened, runner })
+      await (repairsRoles(operation.intent) ? repairRoles : assertRolesExist)(opened)
+      const runner = operation.prepareRunner?.(opened) ?? opened.runner
       const { context, plan: planned } = await plan(opened)
       const work = operation.work(planned, inputs, { ...io, note })
       // Register the teardown after planning, so that a mistyped name can't delete another cluster.
@@ -85,7 +82,7 @@ export async function operate<Inputs extends Parsed, Planned extends Plan, Outpu
         prepareRecording(opened, io)
       }
       const setOutputs = async () => {
-        if (operation.reportsCluster !== false) await setClusterOutputs(context, io)
+        if (reportsCluster(operation.intent)) await setClusterOutputs(context, io)
       }
       await carryOut(context, work, runner, { io, startedAt, setOutputs })
       return planned
@@ -96,9 +93,9 @@ export async function operate<Inputs extends Parsed, Planned extends Plan, Outpu
 }
 
 /** Any run closes what a lost runner has left open. One whose role may not do that still has its own work to do. */
-async function closeFormerRunners(context: Context): Promise<void> {
+async function closeFormerRunners(context: ResolvedContext): Promise<void> {
   const { spec, log, signal, changes } = context
-  if (!allowsRunner(spec) || !changes?.view.exists) return
+  if (!allowsRunner(spec) || !changes.view.exists) return
   await closeAbandoned({ ...context, cluster: spec.clusterName }).catch((error: unknown) => {
     if (!canFallBack(error, signal)) throw error
     log.warning(`addresses that nobody needs any more may stay open: ${firstLineOf(error)}`)
@@ -112,10 +109,10 @@ interface Frame {
 }
 
 /** Runs the parts of `work` in order, and keeps the cluster from expiring. Only the phases use `runner`. */
-async function carryOut(context: Context, work: Work, runner: Context['runner'], frame: Frame) {
+async function carryOut(context: ResolvedContext, work: Work, runner: Context['runner'], frame: Frame) {
   const { io, setOutputs } = frame
   const runChange = () => changeAndVerify(context, work, frame)
-  await withExpiryExtended(context, () =>
+  await withRequestedExpiry(context, () =>
     runSteps([
       setOutputs,
       () => runPhases(work.phases, { ...context, runner }),
@@ -139,7 +136,7 @@ async function withMirrorOfCloud<Inputs extends Parsed>(inputs: Inputs, io: Acti
 }
 
 async function changeAndVerify(
-  given: Context,
+  given: ResolvedContext,
   { change, verify, checkChange }: Work,
   { io, startedAt, setOutputs }: Frame,
 ): Promise<void> {
@@ -162,22 +159,25 @@ async function changeAndVerify(
   }
   // A change may have brought another version.
   const context = verify['wait-for'] ? given : await withRunningVersions(given)
+  const log = io.log.scoped('verify-ha')
+  const { connect } = verify
+  const endOfStart = connect && (() => endStart({ ...context, log }, connect))
   await runSteps([
-    () => verifyRun(context, verify, { ...io, log: io.log.scoped('verify-ha') }, { startedAt, during }),
+    () => verifyRun(context, verify, { ...io, log }, { startedAt, during, endOfStart }),
     ...endVerification(context, verify, io),
   ])
 }
 
 /** Returns what the post step needs. Logs a notice before any work if it may delete another run's cluster. */
 async function prepareTeardown(
-  context: Context,
+  context: ResolvedContext,
   { mayDelete }: Work,
   io: ActionIo,
 ): Promise<Partial<JobRecord>> {
   const { aws, changes, log, run, spec } = context
   const { clusterName: cluster, teardown, machines } = spec
-  const isAgeUnknown = changes?.mayHaveRun
-  const existedBefore = isAgeUnknown || changes?.progress !== 'new'
+  const isAgeUnknown = changes.mayHaveRun
+  const existedBefore = isAgeUnknown || changes.progress !== 'new'
   if (!mayDelete || teardown === 'never') return { existedBefore, isAgeUnknown }
   if (!io.isWholeJob) noteUse(io.env, cluster, 'deletes')
   const [{ account, arn }, owner] = await Promise.all([callerIdentity(aws.sts), ownership(context)])

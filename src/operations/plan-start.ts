@@ -1,5 +1,6 @@
 import {
   assertDeletionAllowed,
+  assertLifetimeChosen,
   assertProtectable,
   assertRestoreUnfinished,
   assertSameAddress,
@@ -7,19 +8,15 @@ import {
 } from '../actions/provision-nodes/check-request.ts'
 import { findVersionConflict } from '../actions/provision-nodes/choose-version.ts'
 import { findJobCluster } from '../context/chain.ts'
-import type { Context } from '../context/context.ts'
+import type { Context, ResolvedContext } from '../context/context.ts'
 import type { Copy } from '../context/copy.ts'
-import type { Requested } from '../context/read-spec.ts'
-import { assertLifetimeChosen } from '../context/resolve-lifetime.ts'
-import { settingsOfStep } from '../context/step-settings.ts'
-import { parseSettings } from '../decisions/settings/kept-settings.ts'
 import type { ClusterNodes } from '../decisions/state/nodes.ts'
 import { assertBucketExists } from '../features/backups/configure-backups.ts'
 import { inheritBackupKeep } from '../features/backups/inherit-keep.ts'
 import { prepareRestore } from '../features/backups/prepare-restore.ts'
 import type { Restore } from '../features/backups/restore-faults.ts'
 import { assertSnapshotsCanArrive } from '../features/backups/snapshot-settings.ts'
-import { type ImagePhases, planImages, withBuiltImages } from '../features/container-images/with-images.ts'
+import { findBuiltImages, type ImagePhases, planImages } from '../features/container-images/with-images.ts'
 import { assertRoomForPods } from '../features/scale/remove-nodes.ts'
 import { readSurvivingNodes } from '../phases/known-clusters.ts'
 import { lifecycleFor } from '../phases/machine-lifecycle.ts'
@@ -30,6 +27,10 @@ import type { Chain } from '../platform/github/job-files.ts'
 import type { Env } from '../platform/github/job-store.ts'
 import type { Given, Parsed } from '../runtime/inputs.ts'
 import { step } from '../runtime/next-step.ts'
+import { settingsOfStep } from '../settings/observe/step-settings.ts'
+import type { Requested } from '../settings/resolve/request.ts'
+import { parseSettings } from '../settings/stored/kept-settings.ts'
+import type { ClusterSpec } from '../settings/table/spec.ts'
 import type { Plan, Planner } from './operation.ts'
 import type { PhaseName } from './single-phase.ts'
 import { findUnused, keepReplaceable } from './unstarted.ts'
@@ -43,49 +44,70 @@ export interface UpPlan extends Plan {
   readonly mayDelete: boolean
 }
 
+type StartRequest = Requested & { readonly restore?: Restore }
+
+/** What a step can do in a start, if that is less than `up` can. */
+interface StartLimits {
+  /** Default: `teardown` in the settings. */
+  readonly teardown?: ClusterSpec['teardown']
+  /** The items of `images` that can be checked now. Default: all. */
+  readonly images?: readonly string[]
+}
+
+/** Checks that a start can run, and finds out whether it restores a backup, starts a copy, or creates or repairs a cluster. */
+async function planStart(
+  context: ResolvedContext,
+  { restore }: StartRequest,
+  { teardown = context.spec.teardown, images = context.spec.images }: StartLimits = {},
+): Promise<UpPlan> {
+  const { changes, copy, spec } = context
+  const getsServer = restore || (await lifecycleFor(spec).hasReturningServer?.(context))
+  const nodes = await (getsServer ? context.nodes() : readSurvivingNodes(context))
+  const isUnknownName = changes.progress === 'new' && !changes.stored && !nodes.servers.length
+  const wasRestored = !restore && 'restore-from' in changes.chosen
+
+  await assertMachinesFit(context, nodes)
+  if (teardown === 'always') assertDeletionAllowed(context)
+  assertProtectable(spec)
+  if (isUnknownName) await checkName(context, changes.chosen)
+  if (spec.backupTo) await checkBucket(context)
+  await assertSnapshotsCanArrive(context)
+  if (wasRestored) assertRestoreUnfinished(context)
+  if (changes.chosen['balancer-address']) await assertSameAddress(context)
+  const imagePhases = await planImages(context, images)
+  assertLifetimeChosen(context)
+
+  const isNew = changes.progress !== 'started'
+  return { steps: [], restore, copy, isNew, images: imagePhases, mayDelete: !wasRestored }
+}
+
 /** The planner of `up`, for `plan`. It accepts another version than the cluster runs, to show the upgrade. */
 export const previewPlanner: Planner<unknown, UpPlan> = {
+  intent: 'create',
   finishes: ['save', 'copy', 'creation', 'removal', 'drill'],
   tolerates: ['settings'],
-  mayBeMissing: true,
-  prepare: async (context, requested) =>
-    inheritBackupKeep(context, await prepareRestore(context, requested), requested.chosen),
-  async plan(context, _, { restore, chosen }: Requested & { restore?: Restore }) {
-    const { changes, copy, spec } = context
-    const getsServer = restore || (await lifecycleFor(spec).hasReturningServer?.(context))
-    const nodes = await (getsServer ? context.nodes() : readSurvivingNodes(context))
-    await assertMachinesFit(context, nodes)
-    assertDeletionAllowed(context)
-    assertProtectable(spec)
-    const isUnknownName = changes?.progress === 'new' && !changes.stored && !nodes.servers.length
-    if (isUnknownName) await checkName(context, chosen)
-    if (spec.backupTo) await checkBucket(context)
-    await assertSnapshotsCanArrive(context)
-    const wasRestored = !restore && 'restore-from' in chosen
-    if (wasRestored) assertRestoreUnfinished(context)
-    if (chosen['balancer-address']) await assertSameAddress(context)
-    const isNew = changes?.progress !== 'started'
-    const images = await planImages(context)
-    assertLifetimeChosen(context)
-    return { steps: [], restore, copy, isNew, images, mayDelete: !wasRestored }
+  prepare: async (context, requested) => inheritBackupKeep(context, await prepareRestore(context, requested)),
+  plan: (context, _, requested: StartRequest) => planStart(context, requested),
+}
+
+export const upPlanner: Planner<unknown, UpPlan> = {
+  ...previewPlanner,
+  async plan(context, _, requested: StartRequest) {
+    await assertSameVersion(context)
+    return planStart(context, requested)
   },
 }
 
-/** Checks that `up` can run, and finds out whether it restores a backup, starts a copy, or creates or repairs a cluster. */
-export const upPlanner: Planner<unknown, UpPlan> = {
-  ...previewPlanner,
-  async plan(context, options, requested) {
-    const conflict = await findVersionConflict(context)
-    if (conflict) throw conflict
-    return previewPlanner.plan(context, options, requested)
-  },
+async function assertSameVersion(context: ResolvedContext): Promise<void> {
+  const conflict = await findVersionConflict(context)
+  if (conflict) throw conflict
 }
 
 /** A running cluster that keeps its bucket can be repaired or changed while S3 is down. */
-async function checkBucket(context: Context): Promise<void> {
+async function checkBucket(context: ResolvedContext): Promise<void> {
   const { aws, changes, log } = context
   const isKept =
-    changes?.progress === 'started' &&
+    changes.progress === 'started' &&
     parseSettings(changes.stored ?? '{}')['backup-to'] === context.spec.backupTo
   await assertBucketExists({ ...context, aws: isKept ? skipOutages(aws, ['s3']) : aws }).catch(
     warnIfSkipped(log, 'could not check whether the bucket of backup-to still exists'),
@@ -93,24 +115,22 @@ async function checkBucket(context: Context): Promise<void> {
 }
 
 /** @throws UserError if the settings don't fit the machines that exist */
-async function assertMachinesFit(context: Context, nodes: ClusterNodes): Promise<void> {
+async function assertMachinesFit(context: ResolvedContext, nodes: ClusterNodes): Promise<void> {
   const { changes, copy, spec } = context
   await lifecycleFor(spec).assertEnoughStay?.(context)
   assertRoomForPods(context, nodes)
   // No agent has joined yet, and none can without its group.
-  if (changes?.progress === 'new' && !copy) assertGroupsDefined(spec, nodes.agents)
+  if (changes.progress === 'new' && !copy) assertGroupsDefined(spec, nodes.agents)
 }
 
 /** Without the input, `teardown` in config deletes nothing: the next phases may run in other jobs. */
 export type ProvisionInputs = Parsed<{ readonly teardown?: string | undefined }>
 
-function withoutTeardown(context: Context): Context {
-  const { log, spec } = context
+function warnAboutTeardown({ log, spec }: Context): void {
   if (spec.teardown !== 'never' && !currentCloud().endsWithJob)
     log.warning(
       `teardown: ${spec.teardown} in config does not apply to this step. To apply it, set the step’s input teardown to config`,
     )
-  return { ...context, spec: { ...spec, teardown: 'never' } }
 }
 
 /** It has the plan of `up`, so provision-nodes refuses the same runs before anything is created. */
@@ -119,11 +139,18 @@ export const provisionPlanner: Planner<ProvisionInputs, UpPlan> = {
   name: 'provision-nodes',
   finishes: ['save', 'copy', 'creation', 'drill'],
   tolerates: ['removal', 'settings'],
-  async plan(given, inputs, requested) {
-    const context = await withBuiltImages(given, (fault) =>
-      given.log.info(`${fault}. Build it before ${step('install-cilium')}`),
-    )
-    return upPlanner.plan(inputs.teardown ? context : withoutTeardown(context), inputs, requested)
+  async plan(context, inputs, requested: StartRequest) {
+    const { built, missing } = await findBuiltImages(context)
+    for (const image of missing)
+      context.log.info(
+        `images: ${image} was not found on this machine. Build it before ${step('install-cilium')}`,
+      )
+    if (!inputs.teardown) warnAboutTeardown(context)
+    await assertSameVersion(context)
+    return planStart(context, requested, {
+      images: built,
+      teardown: inputs.teardown ? context.spec.teardown : 'never',
+    })
   },
 }
 
@@ -132,14 +159,13 @@ export interface PhasePlan extends Plan {
   /** Set from this job's provision-nodes to its install-cilium. */
   readonly start: Chain | undefined
   /** Only install-cilium loads images. */
-  readonly images?: ImagePhases
+  readonly images: ImagePhases | undefined
 }
 
 /** The planner of the four actions between provision-nodes and verify-ha. */
 export const phasePlanner = (name: PhaseName, given: Given, env: Env): Planner<Parsed, PhasePlan> => ({
   name,
-  mayBeMissing: true,
-  keepsRoles: true,
+  intent: 'continue',
   finishes: name === 'join-servers' ? ['creation', 'removal'] : ['creation'],
   tolerates: ['removal', 'drill', 'settings'],
   async prepare(context, ofStep) {
@@ -151,7 +177,7 @@ export const phasePlanner = (name: PhaseName, given: Given, env: Env): Planner<P
     if (name === 'bootstrap-first-server') await assertSnapshotsCanArrive(context)
     const { chain } = findJobCluster(context, env)
     const isStart = chain?.stage === 'provisioned' && !chain.isContinued
-    const images = name === 'install-cilium' && { images: await planImages(context) }
-    return { steps: [], unused, start: isStart ? chain : undefined, ...images }
+    const images = name === 'install-cilium' ? await planImages(context) : undefined
+    return { steps: [], unused, start: isStart ? chain : undefined, images }
   },
 })

@@ -1,7 +1,7 @@
-import type { Context } from '../context/context.ts'
+import type { ResolvedContext } from '../context/context.ts'
 import { type Phases, runPhase, runPhases } from '../context/phase.ts'
-import { isIsolated } from '../decisions/settings/spec.ts'
 import { runForEach } from '../platform/nodes/run-together.ts'
+import { isIsolated } from '../settings/table/spec.ts'
 import { START_TABLE, type Start, type StartGroup, type StartKind, type StartRow } from './start-table.ts'
 
 function kindOf({ restore, copy }: Start): StartKind {
@@ -10,7 +10,7 @@ function kindOf({ restore, copy }: Start): StartKind {
 }
 
 /** Runs the rows of `start.action`, or all rows. Each phase looks at what exists, so a second run does only what is missing. */
-export async function runStart(context: Context, start: Start): Promise<void> {
+export async function runStart(context: ResolvedContext, start: Start): Promise<void> {
   // The later actions don't know of a restore or a copy. They find their work done.
   const actionOf = ({ action, isCore }: StartRow) =>
     isCore && kindOf(start) !== 'plain' ? 'provision-nodes' : action
@@ -28,15 +28,15 @@ export const clusterPhases: Phases = [
 
 /** Starts each row as soon as those that it waits for have ended. The first failure stops all others. */
 async function runRows(
-  context: Context,
+  context: ResolvedContext,
   rows: readonly (StartRow | StartGroup)[],
   start: Start,
   isSelected: (row: StartRow) => boolean,
 ): Promise<void> {
-  async function runRow(ofRow: Context, row: StartRow | StartGroup): Promise<void> {
+  async function runRow(ofRow: ResolvedContext, row: StartRow | StartGroup): Promise<void> {
     if (row.when && !row.when.includes(kindOf(start))) return
     if ('rows' in row) {
-      const runGroup = (inGroup: Context) => runRows(inGroup, row.rows, start, isSelected)
+      const runGroup = (inGroup: ResolvedContext) => runRows(inGroup, row.rows, start, isSelected)
       return await (row.rows.every(isSelected) ? runPhase(row.name, ofRow, runGroup) : runGroup(ofRow))
     }
     if (!isSelected(row) || (row.needsPods && isIsolated(ofRow.spec))) return

@@ -1,14 +1,8 @@
 import { tryEnsurePolicies } from '../actions/provision-nodes/ensure-policies.ts'
 import { provisionNodes } from '../actions/provision-nodes/provision-nodes.ts'
 import { passOnSettings } from '../context/chain.ts'
-import type { Context } from '../context/context.ts'
+import type { ResolvedContext } from '../context/context.ts'
 import { type Phases, runPhases } from '../context/phase.ts'
-import { readRequest } from '../context/read-spec.ts'
-import { finishRestore, storeSettings } from '../context/resolve-settings.ts'
-import { isUsedBy } from '../decisions/settings/chain-steps.ts'
-import { parseSettings } from '../decisions/settings/kept-settings.ts'
-import { RKE2_FILES } from '../decisions/settings/rke2-faults.ts'
-import { specOf } from '../decisions/settings/spec.ts'
 import { holdOnFailure } from '../phases/lifetime/hold.ts'
 import { storeRegistries } from '../phases/nodes/install-on.ts'
 import { currentCloud } from '../platform/aws/cloud.ts'
@@ -16,6 +10,12 @@ import type { Env } from '../platform/github/job-store.ts'
 import type { ActionIo } from '../runtime/define-action.ts'
 import type { Given, Parsed } from '../runtime/inputs.ts'
 import { step } from '../runtime/next-step.ts'
+import { readRequest } from '../settings/read-request.ts'
+import { finishRestore, storeSettings } from '../settings/store-settings.ts'
+import { parseSettings } from '../settings/stored/kept-settings.ts'
+import { isUsedBy } from '../settings/table/chain-steps.ts'
+import { specOf } from '../settings/table/spec.ts'
+import { RKE2_FILES } from '../settings/validate/rke2-faults.ts'
 import { hasOwnKubeconfig, openApiAccess } from './api-access.ts'
 import { lastStep } from './last-step.ts'
 import type { Operation } from './operation.ts'
@@ -46,31 +46,32 @@ export const singlePhase = (
     const isLast = name === 'install-cilium'
     const { before, after } = AROUND_ROWS[name]
     const { awaitSystem, ending } = lastStep(io, { verifies: false })
-    const connect = (context: Context) => connectOnRequest(context, io, { given, isStart: Boolean(start) })
-    async function runRows(context: Context): Promise<void> {
+    const connect = (context: ResolvedContext) =>
+      connectOnRequest(context, io, { given, isStart: Boolean(start) })
+    async function runRows(context: ResolvedContext): Promise<void> {
       await runPhases([(own) => adaptResources(own, unused), ...before], context)
       await runStart(context, {
         action: name,
         isNew: Boolean(start?.isNew),
         awaitSystem,
         connect,
-        ...(images && { images }),
+        images,
       })
     }
     // Only the post step that runs first still has the lease, so it is the one to say what a failure has left.
     const noteAge = async () => start && io.note({ existedBefore: !start.isLeftOnFailure })
-    const passOn = async (context: Context) => passOnSettings(context, env, { step: name, given })
+    const passOn = async (context: ResolvedContext) => passOnSettings(context, env, { step: name, given })
     return { phases: [noteAge, runRows, ...after, passOn], ...(isLast && ending), onFailure: holdOnFailure }
   },
 })
 
 /** The network's checks, the roles and the health checks depend on some settings that this step has replaced. */
-async function adaptResources(context: Context, replaced: readonly string[]): Promise<void> {
+async function adaptResources(context: ResolvedContext, replaced: readonly string[]): Promise<void> {
   const { changes, spec } = context
   const affectsResources = (name: string) =>
     isUsedBy(name, 'provision-nodes') || RKE2_FILES.some((file) => file === name)
   if (!replaced.some(affectsResources)) return
-  if (changes?.progress !== 'new') return await tryEnsurePolicies(context)
+  if (changes.progress !== 'new') return await tryEnsurePolicies(context)
   // This step launches no further machines.
   const { servers, agents } = specOf(parseSettings(changes.stored ?? '{}'))
   await runPhases([provisionNodes], { ...context, spec: { ...spec, servers, agents } })
@@ -78,12 +79,12 @@ async function adaptResources(context: Context, replaced: readonly string[]): Pr
 
 /** On AWS only with `api-access`: a job's later steps may rely on a KUBECONFIG of their own. */
 async function connectOnRequest(
-  context: Context,
+  context: ResolvedContext,
   io: ActionIo<'kubeconfig-path'>,
   { given, isStart }: { given: Given; isStart: boolean },
 ): Promise<void> {
   if (isStart && currentCloud().endsWithJob) return await openApiAccess(context, io)
-  if (!('api-access' in (context.changes?.chosen ?? {}))) return
+  if (!('api-access' in context.changes.chosen)) return
   // `api-access` in a config that all steps share must not replace the job's own KUBECONFIG.
   const keepsOwn = hasOwnKubeconfig(io) && 'api-access' in readRequest(given).requested.chosen
   const warn = () =>
@@ -94,7 +95,7 @@ async function connectOnRequest(
 }
 
 /** Stores the settings for the next step, which may not have the same inputs. */
-async function storeIfStarted(context: Context): Promise<void> {
+async function storeIfStarted(context: ResolvedContext): Promise<void> {
   // A mistyped name has no servers, and must leave nothing behind.
   if (!(await context.nodes()).servers.length) return
   await storeSettings(context)

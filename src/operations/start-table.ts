@@ -8,7 +8,7 @@ import { joinAgents } from '../actions/join-agents/join-agents.ts'
 import { joinServers } from '../actions/join-servers/join-servers.ts'
 import { ensureHopLimit } from '../actions/provision-nodes/ensure-hop-limit.ts'
 import { provisionNodes } from '../actions/provision-nodes/provision-nodes.ts'
-import type { Context } from '../context/context.ts'
+import type { Context, ResolvedContext } from '../context/context.ts'
 import type { Copy } from '../context/copy.ts'
 import type { Phases } from '../context/phase.ts'
 import { markIfReplaced } from '../context/progress.ts'
@@ -48,19 +48,19 @@ export interface Start {
   readonly action?: ChainAction
   readonly restore?: Restore | undefined
   readonly copy?: Copy | undefined
-  readonly images?: ImagePhases
+  readonly images?: ImagePhases | undefined
   /** Gets the estimated cost. Undefined in a step that has no such output. */
   readonly costIo?: CostIo
   /** Whether this job has started the cluster. */
   readonly isNew?: boolean
   /** Waits for kube-system. Undefined with `wait-for: nodes`. */
-  readonly awaitSystem?: ((context: Context) => Promise<unknown>) | undefined
+  readonly awaitSystem?: ((context: ResolvedContext) => Promise<unknown>) | undefined
   /** Creates the pods of the verification that follows in the same process. */
   readonly startTestPods?: (context: Context) => Promise<void>
   /** Whether the verification does the rows `health-checks` and `connect`, so that checks don't wait for the load balancer. */
   readonly endsInVerification?: boolean
   /** Connects the job's next steps to the API. */
-  readonly connect?: (context: Context) => Promise<unknown>
+  readonly connect?: (context: ResolvedContext) => Promise<unknown>
 }
 
 interface RowInOrder {

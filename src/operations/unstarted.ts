@@ -1,8 +1,5 @@
-import type { Context } from '../context/context.ts'
+import type { OpenedContext } from '../context/context.ts'
 import { askNodes } from '../context/running-versions.ts'
-import { isUsedBy, stepOf } from '../decisions/settings/chain-steps.ts'
-import { isSame, type KnownSettings, keptNames, parseSettings } from '../decisions/settings/kept-settings.ts'
-import { defaults } from '../decisions/settings/spec.ts'
 import type { ClusterNodes, Role } from '../decisions/state/nodes.ts'
 import { currentCloud } from '../platform/aws/cloud.ts'
 import { readSettings } from '../platform/aws/settings.ts'
@@ -12,9 +9,12 @@ import { UserError } from '../runtime/errors.ts'
 import { type Given, NOT_GIVEN } from '../runtime/inputs.ts'
 import { step } from '../runtime/next-step.ts'
 import { pluralize } from '../runtime/pluralize.ts'
+import { isSame, type KnownSettings, keptNames, parseSettings } from '../settings/stored/kept-settings.ts'
+import { isUsedBy, stepOf } from '../settings/table/chain-steps.ts'
+import { defaults } from '../settings/table/spec.ts'
 
 /** How many machines of a role say that RKE2 has never been started on them. Those that don't answer don't count. */
-async function countUnstarted(context: Context, nodes: ClusterNodes, role: Role): Promise<number> {
+async function countUnstarted(context: OpenedContext, nodes: ClusterNodes, role: Role): Promise<number> {
   const noWait = { withinSeconds: 0 }
   if (role === 'server') {
     const servers = await askNodes(context, nodes.servers, awaitServer(noWait))
@@ -32,7 +32,7 @@ const STEP_OF = { server: 'bootstrap-first-server', agent: 'join-agents' } as co
  * has the value which that input has overridden.
  */
 export async function keepReplaceable(
-  { aws, spec }: Context,
+  { aws, spec }: OpenedContext,
   settings: readonly string[],
   { given, chosen }: { given: Given; chosen: KnownSettings },
 ): Promise<string[]> {
@@ -48,7 +48,7 @@ export async function keepReplaceable(
  * Returns those of `settings` that are not in use yet, because no node of the role that they configure has
  * started RKE2. A new value for them does not count as a change to the cluster.
  */
-export async function findUnused(context: Context, settings: readonly string[]): Promise<string[]> {
+export async function findUnused(context: OpenedContext, settings: readonly string[]): Promise<string[]> {
   const unused: string[] = []
   for (const role of ['server', 'agent'] as const) {
     const ofRole = settings.filter((name) => stepOf(name) === STEP_OF[role] && keptNames.includes(name))
@@ -60,7 +60,7 @@ export async function findUnused(context: Context, settings: readonly string[]):
 }
 
 /** @throws UserError with the steps that must run first, as Cilium's rollout waits for every machine */
-export async function assertJoined(context: Context): Promise<void> {
+export async function assertJoined(context: OpenedContext): Promise<void> {
   const nodes = await context.nodes()
   const [servers, agents] = await Promise.all([
     countUnstarted(context, nodes, 'server'),

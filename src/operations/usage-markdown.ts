@@ -1,9 +1,9 @@
-import type { ClusterSpec } from '../decisions/settings/spec.ts'
 import { asOfValue } from '../decisions/state/as-of.ts'
 import { NEVER, neverExpires } from '../decisions/state/expiry.ts'
 import { timeTag } from '../decisions/state/tags.ts'
 import { compact } from '../runtime/compact.ts'
 import { table } from '../runtime/markdown-table.ts'
+import type { ClusterSpec } from '../settings/table/spec.ts'
 
 interface UsageStanding {
   /** Milliseconds since the epoch. */

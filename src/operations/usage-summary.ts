@@ -1,12 +1,12 @@
 import { openContext } from '../context/open-context.ts'
-import { parseSettings } from '../decisions/settings/kept-settings.ts'
-import { specOf } from '../decisions/settings/spec.ts'
 import { allNodes } from '../decisions/state/nodes.ts'
 import { latestTime } from '../decisions/state/tags.ts'
 import { readSettings } from '../platform/aws/settings.ts'
 import { type JobRecord, jobFiles } from '../platform/github/job-files.ts'
 import { sourceOf } from '../platform/machines/find-machines.ts'
 import type { ActionIo } from '../runtime/define-action.ts'
+import { parseSettings } from '../settings/stored/kept-settings.ts'
+import { specOf } from '../settings/table/spec.ts'
 import { usageMarkdown } from './usage-markdown.ts'
 
 /**

@@ -1,7 +1,7 @@
 import { tryFindAll } from '../actions/teardown/find-resources.ts'
 import { machines } from '../actions/teardown/machines.ts'
 import { securityGroups } from '../actions/teardown/network.ts'
-import type { Context } from '../context/context.ts'
+import type { ClusterRef, Context, ResolvedContext } from '../context/context.ts'
 import { lostCluster } from '../context/progress.ts'
 import { clustersIn } from '../decisions/state/expiry.ts'
 import { allNodes, type ClusterNodes } from '../decisions/state/nodes.ts'
@@ -39,7 +39,7 @@ export async function describeMissingCluster(
 }
 
 /** @throws UserError that lists the existing clusters when this one has no machines */
-export async function assertClusterExists({ aws, spec, nodes }: Pick<Context, 'aws' | 'spec' | 'nodes'>) {
+export async function assertClusterExists({ aws, spec, nodes }: Context<ClusterRef>) {
   if (!allNodes(await nodes()).length)
     throw new UserError(await describeMissingCluster(aws, spec.clusterName), { code: 'cluster-missing' })
 }
@@ -48,10 +48,10 @@ export async function assertClusterExists({ aws, spec, nodes }: Pick<Context, 'a
 const REREAD_SECONDS = [1, 2, 4]
 
 /** The machines of a cluster. @throws UserError if it had started, and has no server left */
-export async function readSurvivingNodes(context: Context): Promise<ClusterNodes> {
-  const isLost = ({ servers }: ClusterNodes) => context.changes?.progress !== 'new' && !servers.length
+export async function readSurvivingNodes(context: ResolvedContext): Promise<ClusterNodes> {
+  const isLost = ({ servers }: ClusterNodes) => context.changes.progress !== 'new' && !servers.length
   let nodes =
-    context.changes?.progress === 'new' && !context.changes.nodes.servers.length
+    context.changes.progress === 'new' && !context.changes.nodes.servers.length
       ? context.changes.nodes
       : await context.nodes()
   for (const seconds of REREAD_SECONDS) {

@@ -1,12 +1,12 @@
-import type { Context } from '../context/context.ts'
-import type { Requested } from '../context/read-spec.ts'
+import type { ResolvedContext } from '../context/context.ts'
 import type { ClusterNode } from '../decisions/state/nodes.ts'
 import { UserError } from '../runtime/errors.ts'
 import { formatNames } from '../runtime/name-ranges.ts'
 import { creatingStep, type StepName, step } from '../runtime/next-step.ts'
+import type { Requested } from '../settings/resolve/request.ts'
 
 interface State {
-  readonly context: Context
+  readonly context: ResolvedContext
   readonly nodes: readonly ClusterNode[]
   readonly requested: Requested
 }
@@ -41,14 +41,14 @@ const MARKS = {
   restore: {
     find: ({ context: { spec, changes }, requested }) =>
       spec.restoreFrom &&
-      changes?.progress !== 'started' &&
+      changes.progress !== 'started' &&
       !requested.restore &&
       'the restore is not finished',
     finishWith: 'cluster',
   },
   creation: {
     find: ({ context: { changes }, nodes }) =>
-      changes?.progress === 'new' && nodes.length > 0 && 'its creation is not finished',
+      changes.progress === 'new' && nodes.length > 0 && 'its creation is not finished',
     finishWith: 'cluster',
   },
   removal: {
@@ -61,7 +61,7 @@ const MARKS = {
   },
   settings: {
     find: ({ context: { changes } }) =>
-      changes?.pending.some((name) => !changes.unapplied.includes(name)) &&
+      changes.pending.some((name) => !changes.unapplied.includes(name)) &&
       `not all nodes have the new ${changes.pending.join(', ')}`,
     finishWith: 'upgrade',
   },
@@ -75,13 +75,13 @@ export interface Tolerance {
 }
 
 /** Warns about unfinished work that an operation does not finish. @throws UserError if it can't work beside it */
-export async function checkUnfinished(
+export function checkUnfinished(
   { finishes = [], tolerates = [] }: Tolerance,
-  context: Context,
+  context: ResolvedContext,
   requested: Requested,
-): Promise<void> {
+): void {
   const { clusterName, restoreFrom = '' } = context.spec
-  const { servers, agents } = context.changes?.nodes ?? (await context.nodes())
+  const { servers, agents } = context.changes.nodes
   for (const kind of Object.keys(MARKS) as (keyof typeof MARKS)[]) {
     const { find, finishWith } = MARKS[kind]
     const what = find({ context, nodes: [...servers, ...agents], requested })

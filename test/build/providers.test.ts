@@ -37,7 +37,7 @@ test.each(['jobFiles.localCloud.read(env)', 'useLocalAdvice(true)', 'isLogBrief(
 
 test('only the reader and the writer may import the YAML library', () => {
   const text = "import { parse } from 'yaml'"
-  expect(yamlFaults('decisions/settings/tidy.ts', text)).toEqual([expect.stringContaining('read-yaml.ts')])
+  expect(yamlFaults('settings/values/tidy.ts', text)).toEqual([expect.stringContaining('read-yaml.ts')])
   expect(yamlFaults('decisions/values/parse-yaml.ts', text)).toEqual([])
 })
 

@@ -4,10 +4,10 @@ import { dirname, join } from 'node:path'
 import { afterEach, beforeEach, expect, test } from '@jest/globals'
 import { locateRefusal } from '../../src/context/locate-refusal.ts'
 import { noteUserSettings, pointToSettings, readUserSettings } from '../../src/context/user-settings.ts'
-import { settingsError } from '../../src/decisions/settings/settings.ts'
-import { specOf } from '../../src/decisions/settings/spec.ts'
 import { jobFiles } from '../../src/platform/github/job-files.ts'
 import { describeError, UserError } from '../../src/runtime/errors.ts'
+import { settingsError } from '../../src/settings/table/settings.ts'
+import { specOf } from '../../src/settings/table/spec.ts'
 
 let directory = ''
 let env = {}

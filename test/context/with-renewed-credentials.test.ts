@@ -1,8 +1,8 @@
 import { GetCallerIdentityCommand } from '@aws-sdk/client-sts'
 import { afterEach, beforeEach, expect, test } from '@jest/globals'
 import { openContext } from '../../src/context/open-context.ts'
-import { readRequest } from '../../src/context/read-spec.ts'
 import { withRenewedCredentials } from '../../src/context/with-renewed-credentials.ts'
+import { readRequest } from '../../src/settings/read-request.ts'
 import { stepIo } from '../operations/step-io.ts'
 import { serveJobRole } from '../platform/github/job-role.ts'
 

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals'
-import { readRequest } from '../../src/context/read-spec.ts'
+import { readRequest } from '../../src/settings/read-request.ts'
 import { faultsOf, readAll } from './read-all.ts'
 
 interface Published {

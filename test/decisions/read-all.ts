@@ -1,6 +1,6 @@
-import { inputs } from '../../src/decisions/settings/inputs.ts'
 import { inputsOf } from '../../src/entry/inputs-of.ts'
 import { readInputs } from '../../src/runtime/inputs.ts'
+import { inputs } from '../../src/settings/table/inputs.ts'
 
 const everyInput = inputsOf(inputs)
 

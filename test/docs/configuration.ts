@@ -9,8 +9,8 @@ import {
   assertSettingsKnown,
 } from '../../src/actions/provision-nodes/validate-for-version.ts'
 import { reportSchema } from '../../src/actions/verify-ha/report/report.ts'
-import { clusterSpec, validateSettings } from '../../src/decisions/settings/spec.ts'
 import { createLog } from '../../src/runtime/log.ts'
+import { clusterSpec, validateSettings } from '../../src/settings/table/spec.ts'
 import { OURS, root } from '../workflows/repositories.ts'
 import { shellFaults } from './commands.ts'
 

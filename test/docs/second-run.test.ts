@@ -1,10 +1,10 @@
 import { expect, test } from '@jest/globals'
 import * as z from 'zod'
-import { readRequest } from '../../src/context/read-spec.ts'
-import { desiredSettings } from '../../src/decisions/settings/desired-settings.ts'
-import { keptNames, parseStored } from '../../src/decisions/settings/kept-settings.ts'
 import { commands } from '../../src/entry/cli/commands.ts'
 import { parseInputs } from '../../src/runtime/inputs.ts'
+import { readRequest } from '../../src/settings/read-request.ts'
+import { desiredSettings } from '../../src/settings/resolve/desired-settings.ts'
+import { keptNames, parseStored } from '../../src/settings/stored/kept-settings.ts'
 import { clusterExamples } from './cluster-examples.ts'
 
 const [up] = commands

@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals'
-import { entries } from '../../src/decisions/settings/inputs.ts'
 import { allActions } from '../../src/entry/all-actions.ts'
 import { commands } from '../../src/entry/cli/commands.ts'
+import { entries } from '../../src/settings/table/inputs.ts'
 import { filesOf } from '../repository-files.ts'
 import { textOf } from '../workflows/workflow-files.ts'
 

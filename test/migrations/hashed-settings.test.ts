@@ -2,9 +2,9 @@ import { gzipSync } from 'node:zlib'
 import { expect, test } from '@jest/globals'
 import { parse } from 'yaml'
 import { ciliumValues, helmChartConfig } from '../../src/decisions/cilium/cilium-values.ts'
-import { UNKNOWN } from '../../src/decisions/settings/kept-settings.ts'
-import { defaults } from '../../src/decisions/settings/spec.ts'
 import { settingsInTags } from '../../src/migrations/hashed-settings.ts'
+import { UNKNOWN } from '../../src/settings/stored/kept-settings.ts'
+import { defaults } from '../../src/settings/table/spec.ts'
 import { start } from '../operations/running.ts'
 
 const FROM = { from: '20440be9-small' }

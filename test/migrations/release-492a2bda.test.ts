@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals'
-import { parseSettings } from '../../src/decisions/settings/kept-settings.ts'
+import { parseSettings } from '../../src/settings/stored/kept-settings.ts'
 import { start } from '../operations/running.ts'
 import { MAIN, PULL_REQUEST } from '../security/stack.ts'
 import { withStack } from '../security/with-stack.ts'

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto'
 import { describe, expect, test } from '@jest/globals'
-import { manifestsInput } from '../../src/decisions/settings/manifests.ts'
+import { manifestsInput } from '../../src/settings/values/manifests.ts'
 import { SHARED_TOKEN } from '../migrations/recordings.ts'
 import { after, ONE, running, start } from './running.ts'
 

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals'
-import { entries } from '../../src/decisions/settings/inputs.ts'
+import { entries } from '../../src/settings/table/inputs.ts'
 import { HASHED_SETTINGS, SHARED_TOKEN } from '../migrations/recordings.ts'
 import { ONE, running, start } from './running.ts'
 

@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals'
-import { specOf } from '../../src/decisions/settings/spec.ts'
 import { usageMarkdown } from '../../src/operations/usage-markdown.ts'
+import { specOf } from '../../src/settings/table/spec.ts'
 
 const KEY = 'arn:aws:kms:eu-west-1:123456789012:key/1'
 

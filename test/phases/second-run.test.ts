@@ -1,10 +1,10 @@
 import { expect, test } from '@jest/globals'
 import { provisionNodes } from '../../src/actions/provision-nodes/provision-nodes.ts'
 import { runPhases } from '../../src/context/phase.ts'
-import { withStoredSettings } from '../../src/context/resolve-settings.ts'
 import { planCluster } from '../../src/features/plan/plan-cluster.ts'
 import { headlineOf } from '../../src/features/plan/plan-markdown.ts'
 import { clusterPhases } from '../../src/operations/run-start.ts'
+import { withStoredSettings } from '../../src/settings/settings-to-verify.ts'
 import { fakeCluster } from '../simulator/fake-cluster.ts'
 
 const HOUR = 3600

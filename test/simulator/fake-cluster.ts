@@ -3,14 +3,16 @@ import { Client } from '@smithy/core/client'
 import { directHandler } from '../../local-cloud/test/simulated-aws/wire/direct-handler.ts'
 import type { Context } from '../../src/context/context.ts'
 import { openContext } from '../../src/context/open-context.ts'
-import { resolveSettings } from '../../src/context/resolve-settings.ts'
-import { keptNames } from '../../src/decisions/settings/kept-settings.ts'
-import { clusterSpec } from '../../src/decisions/settings/spec.ts'
 import { prepareRestore } from '../../src/features/backups/prepare-restore.ts'
 import { reportChanges } from '../../src/operations/operation.ts'
 import { systemClock } from '../../src/runtime/clock.ts'
 import { createLog, formatEntry, type Log } from '../../src/runtime/log.ts'
+import { resolve } from '../../src/settings/resolve/resolve.ts'
+import { resolveSettings } from '../../src/settings/resolve-settings.ts'
+import { keptNames } from '../../src/settings/stored/kept-settings.ts'
+import { clusterSpec } from '../../src/settings/table/spec.ts'
 import { saveEnv } from '../save-env.mjs'
+import { observedNothing } from '../settings/observed.ts'
 import { openAccount } from './account/open-account.ts'
 import { joinSite, type OwnMachine, turnOffOwn, turnOnOwn } from './account/site.ts'
 import { type DirectCloud, sendDirectly } from './direct-calls.ts'
@@ -81,18 +83,23 @@ export async function fakeCluster(settings: Record<string, unknown> = {}, watch?
     }
     return { context, requested: { chosen: read.chosen, names: keptNames } }
   }
-  const contextOf = (more: Record<string, unknown> = {}): Context => open(more, settings).context
+  /** What the first run works with. It knows nothing of what earlier phases of the test have created. */
+  const contextOf = (more: Record<string, unknown> = {}): Context => {
+    const { context, requested } = open(more, settings)
+    const { changes } = resolve(requested, observedNothing({ now: now() }), 'create')
+    return { ...context, changes }
+  }
   /** What another run with only these settings works with. */
   const nextRun = async (more: Record<string, unknown> = {}): Promise<Context> => {
     const { context, requested } = open(more, {})
-    const next = await resolveSettings(context, requested)
+    const next = await resolveSettings(context, requested, 'create')
     reportChanges(next)
     return next
   }
   const restoreRun = async (more: Record<string, unknown>) => {
     const { context, requested } = open(more, {})
     const prepared = await prepareRestore(context, requested)
-    return { context: await resolveSettings(context, prepared), restore: prepared.restore }
+    return { context: await resolveSettings(context, prepared, 'create'), restore: prepared.restore }
   }
   return {
     ...cloud,

@@ -1,6 +1,6 @@
 import { readdirSync } from 'node:fs'
 import { describe, expect, test } from '@jest/globals'
-import { settings } from '../../src/decisions/settings/settings.ts'
+import { settings } from '../../src/settings/table/settings.ts'
 import { actionsIn } from './repositories.ts'
 import {
   actionOf,

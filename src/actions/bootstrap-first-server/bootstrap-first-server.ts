@@ -1,4 +1,4 @@
-import type { Context } from '../../context/context.ts'
+import type { ResolvedContext } from '../../context/context.ts'
 import { ownerTags } from '../../context/ownership.ts'
 import type { Phase } from '../../context/phase.ts'
 import { lostCluster } from '../../context/progress.ts'
@@ -10,7 +10,6 @@ import { serverConfig } from '../../decisions/node-config/rke2-config.ts'
 import { ownStorageClass, storageManifest } from '../../decisions/node-config/storage.ts'
 import { failurePolicy } from '../../decisions/rke2/failure-policy.ts'
 import type { Rke2Settings } from '../../decisions/rke2/rke2-settings.ts'
-import { manifestBatches } from '../../decisions/settings/manifests.ts'
 import type { ClusterNode } from '../../decisions/state/nodes.ts'
 import {
   assertNoForeignData,
@@ -44,6 +43,7 @@ import { allOf } from '../../runtime/all-of.ts'
 import { UserError } from '../../runtime/errors.ts'
 import { DETAIL, nodesAre } from '../../runtime/events.ts'
 import { step } from '../../runtime/next-step.ts'
+import { manifestBatches } from '../../settings/values/manifests.ts'
 import { assertCiliumStarts } from '../provision-nodes/validate-for-version.ts'
 import { checkSnapshotRights } from './check-snapshot-rights.ts'
 
@@ -55,12 +55,15 @@ export const bootstrapFirstServer: Phase = bootstrapBeside(() => undefined)
 
 /** The phase `bootstrap-first-server`, with something to do while the first server of a new cluster starts. */
 export function bootstrapBeside(
-  work: (context: Context, first: ClusterNode) => Promise<void> | undefined,
+  work: (context: ResolvedContext, first: ClusterNode) => Promise<void> | undefined,
 ): Phase {
   return { name: 'bootstrap-first-server', run: (context) => bootstrap(context, work) }
 }
 
-async function bootstrap(context: Context, beside: Parameters<typeof bootstrapBeside>[0]): Promise<void> {
+async function bootstrap(
+  context: ResolvedContext,
+  beside: Parameters<typeof bootstrapBeside>[0],
+): Promise<void> {
   const { servers } = await settledNodes(context, ['server'])
   await storeRegistries(context)
   const [first] = servers
@@ -85,14 +88,14 @@ async function bootstrap(context: Context, beside: Parameters<typeof bootstrapBe
     return await publishFirst(context, plan.wait)
   }
   const isNew = statuses.every(({ status }) => !status.data)
-  if (isNew && context.changes?.progress === 'started') throw lostCluster(context)
+  if (isNew && context.changes.progress === 'started') throw lostCluster(context)
   await runTogether(context, [
     (own) => startAndAwait(own, plan.start, isNew),
     (own) => (isNew ? beside(own, plan.start) : undefined),
   ])
 }
 
-async function startAndAwait(context: Context, first: ClusterNode, isNew: boolean): Promise<void> {
+async function startAndAwait(context: ResolvedContext, first: ClusterNode, isNew: boolean): Promise<void> {
   await startFirst(context, first, { withManifests: isNew })
   await awaitJoined(context, first)
   context.log.info(`${first.name}: API ready, etcd has its first voter`, nodesAre('joined', [first]))
@@ -114,7 +117,7 @@ const stateOf = ({ node, status }: { node: ClusterNode; status: ServerStatus }):
 
 /** Waits for an existing cluster whose machines boot or were stopped. @throws UserError with what to do when it doesn't recover */
 async function resume(
-  context: Context,
+  context: ResolvedContext,
   holders: readonly ClusterNode[],
   empty: ClusterNode,
 ): Promise<ClusterNode> {
@@ -143,7 +146,7 @@ async function resume(
  * @param options.withManifests false for a cluster that already got its manifests: applying them again would undo changes made with kubectl
  */
 export async function startFirst(
-  context: Context,
+  context: ResolvedContext,
   first: ClusterNode,
   { withManifests = true } = {},
 ): Promise<void> {
@@ -195,6 +198,6 @@ function chartPresets(config: Rke2Settings, version: string) {
 }
 
 /** Publishes the address of the API and the kubeconfig. */
-export async function publishFirst(context: Context, server: ClusterNode): Promise<void> {
+export async function publishFirst(context: ResolvedContext, server: ClusterNode): Promise<void> {
   await allOf([passToJoined(context), ensureKubeconfig(context, server)])
 }

@@ -1,4 +1,3 @@
-import { previewSpec } from '../../context/read-spec.ts'
 import { cancelledBySignals } from '../../entry/cli/cancel.ts'
 import { conclude, newSession, runPrinted } from '../../entry/cli/command-run.ts'
 import type { CommandCall } from '../../entry/cli/commands.ts'
@@ -13,6 +12,7 @@ import { sourceFor } from '../../platform/machines/find-machines.ts'
 import type { InputsOf, IoOf } from '../../runtime/define-action.ts'
 import { firstLineOf } from '../../runtime/errors.ts'
 import { parseInputs } from '../../runtime/inputs.ts'
+import { previewSpec } from '../../settings/read-request.ts'
 import { finishVerification } from '../verify-ha/finish-verification.ts'
 import type { cluster } from './definition.ts'
 

@@ -1,9 +1,9 @@
-import { cloudInput } from '../../decisions/settings/cloud-input.ts'
-import { inputs } from '../../decisions/settings/inputs.ts'
-import { jobStatusInput } from '../../decisions/settings/lifetime.ts'
 import { defineOperation, endJob, runInFrame } from '../../entry/define-operation.ts'
 import { confirmTtlInput, inputsOf } from '../../entry/inputs-of.ts'
 import { clusterOutputs, costOutput, nameOutput, reportOutputs } from '../../entry/outputs.ts'
+import { cloudInput } from '../../settings/table/cloud-input.ts'
+import { inputs } from '../../settings/table/inputs.ts'
+import { jobStatusInput } from '../../settings/table/lifetime.ts'
 import { verifyInputs, waitForInput } from '../verify-ha/verify-inputs.ts'
 
 /** The root action: brings the whole cluster up in one process, and proves that it is highly available. */

@@ -1,7 +1,6 @@
 import { hashSettings } from '../../context/chain.ts'
-import type { Context } from '../../context/context.ts'
+import type { ResolvedContext } from '../../context/context.ts'
 import { runSteps } from '../../context/phase.ts'
-import { finishRestore } from '../../context/resolve-settings.ts'
 import { names } from '../../decisions/state/names.ts'
 import { openApiAccess } from '../../operations/api-access.ts'
 import { lastStep } from '../../operations/last-step.ts'
@@ -10,11 +9,14 @@ import type { CostOutput } from '../../operations/outputs.ts'
 import { type UpPlan, upPlanner } from '../../operations/plan-start.ts'
 import { runStart } from '../../operations/run-start.ts'
 import { holdOnFailure } from '../../phases/lifetime/hold.ts'
+import { askEarly } from '../../phases/nodes/ask-early.ts'
 import { updateJobCluster } from '../../platform/github/job-records.ts'
 import { sourceFor } from '../../platform/machines/find-machines.ts'
+import { cacheProbes } from '../../platform/nodes/cache-probes.ts'
 import { nodesAre } from '../../runtime/events.ts'
 import type { Parsed } from '../../runtime/inputs.ts'
 import { pluralize } from '../../runtime/pluralize.ts'
+import { finishRestore } from '../../settings/store-settings.ts'
 import { earlyTestPods } from '../verify-ha/checks/test-pods/early-test-pods.ts'
 import { outlivesCredentials, verifyOptions } from '../verify-ha/verify-inputs.ts'
 import type { Verification } from '../verify-ha/verify-run.ts'
@@ -22,16 +24,20 @@ import type { Verification } from '../verify-ha/verify-run.ts'
 /** The whole chain in one process: brings the cluster up, then proves that it is highly available. */
 export const up: Operation<Parsed<Verification>, UpPlan, CostOutput | 'kubeconfig-path'> = {
   ...upPlanner,
-  cachesProbes: true,
-  repairsRoles: true,
+  // Only the phases share the answers of scripts that read. Checks, drills and changes must see how the nodes change.
+  prepareRunner(context) {
+    const runner = cacheProbes(context.runner)
+    void askEarly({ ...context, runner })
+    return runner
+  },
   isShort: (inputs, io) => !outlivesCredentials(verifyOptions(inputs, io)),
   work(plan, inputs, io) {
-    const noteSettings = async ({ changes, spec }: Context) => {
+    const noteSettings = async ({ changes, spec }: ResolvedContext) => {
       if (io.isWholeJob) return
-      const seen = hashSettings(changes?.chosen ?? {}, inputs.given)
+      const seen = hashSettings(changes.chosen, inputs.given)
       updateJobCluster(io.env, spec.clusterName, { seen })
     }
-    const connect = (context: Context) => openApiAccess(context, io)
+    const connect = (context: ResolvedContext) => openApiAccess(context, io)
     const { awaitSystem, ending } = lastStep(io, { verifies: true })
     const verifiesNow = inputs['wait-for'] !== 'nodes'
     const testPods = earlyTestPods(verifyOptions(inputs, io))
@@ -42,7 +48,7 @@ export const up: Operation<Parsed<Verification>, UpPlan, CostOutput | 'kubeconfi
       endsInVerification: verifiesNow,
       ...(verifiesNow && { awaitSystem, startTestPods: testPods.start }),
     }
-    const startCluster = (context: Context) =>
+    const startCluster = (context: ResolvedContext) =>
       runSteps([() => runStart(context, start), { if: 'failure', run: testPods.delete }])
     return {
       phases: [noteSettings, announceNodes, startCluster, finishRestore],
@@ -60,8 +66,8 @@ export const up: Operation<Parsed<Verification>, UpPlan, CostOutput | 'kubeconfi
 }
 
 /** Lists the future nodes for the screen. The names of own machines and of a copy's machines are not known yet, so those appear later. */
-async function announceNodes({ changes, copy, log, nodes, spec }: Context): Promise<void> {
-  const { servers, agents } = changes?.nodes ?? (await nodes())
+async function announceNodes({ changes, copy, log, spec }: ResolvedContext): Promise<void> {
+  const { servers, agents } = changes.nodes
   if (copy || sourceFor(spec).isInvited || servers.length || agents.length) return
   const all = (['server', 'agent'] as const).flatMap((role) =>
     Array.from({ length: spec[`${role}s`] }, (_, index) => ({

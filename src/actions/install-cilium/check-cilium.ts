@@ -1,4 +1,4 @@
-import type { Context } from '../../context/context.ts'
+import type { Context, ResolvedContext } from '../../context/context.ts'
 import { type Drift, describeEdit } from '../../decisions/cilium/cilium-agents.ts'
 import { editedValues } from '../../decisions/cilium/cilium-settings.ts'
 import type { ClusterNode } from '../../decisions/state/nodes.ts'
@@ -18,7 +18,7 @@ import { openCilium } from './open-cilium.ts'
  * @param isNew whether this job has started the cluster, whose agents can't have missed one
  * @throws UserError for an edit or a node without an agent, and as `awaitDatapaths`
  */
-export async function checkCilium(given: Context, isNew: boolean): Promise<void> {
+export async function checkCilium(given: ResolvedContext, isNew: boolean): Promise<void> {
   const cilium = await openCilium({ ...given, log: given.log.scoped('install-cilium') }, { wasReady: true })
   const { context, server } = cilium
   const digest = await assertUnedited(context, server)

@@ -70,6 +70,6 @@ async function applyValues({ context: { spec, runner }, server, servers }: Ciliu
 
 function reportValues({ log, changes }: Cilium['context'], { changed }: AppliedValues): void {
   if (!changed) log.info('Cilium values are up to date', DETAIL)
-  else if (changes?.cilium.length) log.info(`new Cilium values applied: ${changes.cilium.join(', ')}`)
+  else if (changes.cilium.length) log.info(`new Cilium values applied: ${changes.cilium.join(', ')}`)
   else log.info('Cilium values applied')
 }

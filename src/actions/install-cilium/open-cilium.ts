@@ -1,4 +1,4 @@
-import type { Context } from '../../context/context.ts'
+import type { ResolvedContext } from '../../context/context.ts'
 import { mayBeOffline } from '../../decisions/cilium/cilium-agents.ts'
 import type { ClusterNode } from '../../decisions/state/nodes.ts'
 import { awaitJoined, probeServers } from '../../phases/nodes/await-nodes.ts'
@@ -9,7 +9,7 @@ import { step } from '../../runtime/next-step.ts'
 /** What the work on a cluster's Cilium needs. */
 export interface Cilium {
   /** Its settings give Cilium's values. */
-  readonly context: Context
+  readonly context: ResolvedContext
   /** The server that runs the scripts. */
   readonly server: ClusterNode
   readonly servers: readonly ClusterNode[]
@@ -23,7 +23,7 @@ export interface Cilium {
  * @param options.wasReady whether a server has answered earlier in this run, so that silent ones are only busy
  * @throws UserError if no server's API is ready
  */
-export async function openCilium(context: Context, { wasReady = false } = {}): Promise<Cilium> {
+export async function openCilium(context: ResolvedContext, { wasReady = false } = {}): Promise<Cilium> {
   const { servers, agents } = await settledNodes(context, ['server', 'agent'])
   const server = await findVoter(context, servers, wasReady || servers.length === 1)
   // The mesh in the machines' tags counts, not the inputs of this step.
@@ -38,7 +38,7 @@ export async function openCilium(context: Context, { wasReady = false } = {}): P
  * @throws UserError without a voter
  */
 async function findVoter(
-  context: Context,
+  context: ResolvedContext,
   servers: readonly ClusterNode[],
   mayBeBusy: boolean,
 ): Promise<ClusterNode> {

@@ -1,14 +1,14 @@
-import type { Context } from '../../context/context.ts'
-import { storeSettings } from '../../context/resolve-settings.ts'
+import type { ResolvedContext } from '../../context/context.ts'
 import { ciliumSettings } from '../../decisions/cilium/cilium-settings.ts'
 import { ciliumValuesHash } from '../../decisions/cilium/cilium-values.ts'
-import { readApplied, withApplied } from '../../decisions/settings/applied-record.ts'
-import { parseStored, settingsText } from '../../decisions/settings/kept-settings.ts'
 import { allOf } from '../../runtime/all-of.ts'
 import { attempt } from '../../runtime/attempt.ts'
 import { failuresOf, firstLineOf, UserError } from '../../runtime/errors.ts'
 import { listNames } from '../../runtime/name-ranges.ts'
 import { thisStep } from '../../runtime/next-step.ts'
+import { storeSettings } from '../../settings/store-settings.ts'
+import { readApplied, withApplied } from '../../settings/stored/applied-record.ts'
+import { parseStored, settingsText } from '../../settings/stored/kept-settings.ts'
 
 /** Error codes that blame the values. A slow rollout goes on by itself, and an AWS error says nothing about them. */
 const BROKEN = ['cilium-broken', 'cilium-datapath-missing', 'component-crashes', 'component-missing']
@@ -29,9 +29,9 @@ const withoutSuspects = (error: unknown) =>
  * @returns what the run fails with
  */
 export async function takeBack(
-  context: Context,
+  context: ResolvedContext,
   { error, former }: { error: unknown; former: string | undefined },
-  install: (context: Context) => Promise<unknown>,
+  install: (context: ResolvedContext) => Promise<unknown>,
 ): Promise<unknown> {
   const { spec, log, signal, changes } = context
   const earlier = former ? attempt(() => ciliumSettings(former, spec)) : undefined
@@ -40,17 +40,17 @@ export async function takeBack(
   log.warning(`taking back Cilium’s new values: ${firstLineOf(error)}`)
   try {
     const { hubble, wireguard, ciliumValues } = earlier
-    const { settings, pending } = parseStored(changes?.after)
+    const { settings, pending } = parseStored(changes.after)
     const stored = { ...settings, hubble, wireguard, 'cilium-values': ciliumValues }
     // A failure to store must not keep the network down.
     const restored = install({ ...context, spec: { ...spec, ...earlier } })
-    const text = withApplied(settingsText(stored, pending), readApplied(changes?.after))
-    await allOf([restored, changes && storeSettings(context, text)])
+    const text = withApplied(settingsText(stored, pending), readApplied(changes.after))
+    await allOf([restored, storeSettings(context, text)])
   } catch (second) {
     const message = 'Cilium’s new values could not be taken back, for the reason below'
     return new AggregateError([error, new UserError(message, { code: 'cilium-not-taken-back' }), second])
   }
-  const changed = changes?.cilium.length ? ` (${listNames(changes.cilium)})` : ''
+  const changed = changes.cilium.length ? ` (${listNames(changes.cilium)})` : ''
   return new AggregateError([
     ...failuresOf(error).map(withoutSuspects),
     new UserError(`The new values${changed} were taken back, and Cilium runs with the earlier ones again.`, {

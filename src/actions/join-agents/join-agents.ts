@@ -1,7 +1,5 @@
-import type { Context } from '../../context/context.ts'
+import type { Context, ResolvedContext } from '../../context/context.ts'
 import type { Phase } from '../../context/phase.ts'
-import { assertLaunchable } from '../../context/unknown-settings.ts'
-import { agentGroups } from '../../decisions/settings/agent-groups.ts'
 import type { ClusterNode } from '../../decisions/state/nodes.ts'
 import { blocksPods } from '../../decisions/values/labels.ts'
 import { type AgentProbe, awaitRegistered, findUnregistered } from '../../phases/nodes/await-agents.ts'
@@ -13,6 +11,8 @@ import { awaitCaHash, startAgents } from '../../phases/nodes/start-joining.ts'
 import { runTogether } from '../../platform/nodes/run-together.ts'
 import { DETAIL, nodesAre } from '../../runtime/events.ts'
 import { isOrAre, pluralize, pluralizeAll } from '../../runtime/pluralize.ts'
+import { assertLaunchable } from '../../settings/unknown-settings.ts'
+import { agentGroups } from '../../settings/values/agent-groups.ts'
 
 /** Joins all agents at once, 50 per command. Done when each is registered and has its role label. */
 export const joinAgents: Phase = {
@@ -44,7 +44,7 @@ function warnAboutTaints({ spec, log }: Context): void {
 }
 
 async function join(
-  context: Context,
+  context: ResolvedContext,
   missing: readonly AgentProbe[],
   readyServer: ClusterNode,
 ): Promise<void> {

@@ -1,7 +1,6 @@
-import type { Context } from '../../context/context.ts'
+import type { Context, ResolvedContext } from '../../context/context.ts'
 import { type LostMember, removeLostMember } from '../../context/destroy.ts'
 import type { Phase } from '../../context/phase.ts'
-import { assertLaunchable } from '../../context/unknown-settings.ts'
 import {
   type EtcdMember,
   formerMembers,
@@ -32,6 +31,7 @@ import { type ServerStatus, startServer } from '../../platform/nodes/scripts.ts'
 import { UserError } from '../../runtime/errors.ts'
 import { nodesAre, progressOf } from '../../runtime/events.ts'
 import { pluralizeAll } from '../../runtime/pluralize.ts'
+import { assertLaunchable } from '../../settings/unknown-settings.ts'
 
 /**
  * Joins the other servers through one that has joined, or the load balancer if that works already. All start together: RKE2 itself admits one
@@ -101,7 +101,10 @@ const toState = (node: ClusterNode, status: ServerStatus): ProbedServer => ({
 })
 
 /** Like `statesOf`, but waits for the only server with data: under load, it may confirm its vote late although the cluster exists. */
-async function awaitFirstIfBusy(context: Context, servers: readonly ClusterNode[]): Promise<ProbedServer[]> {
+async function awaitFirstIfBusy(
+  context: ResolvedContext,
+  servers: readonly ClusterNode[],
+): Promise<ProbedServer[]> {
   const states = await statesOf(context, servers)
   const [first, ...others] = states.filter(({ empty }) => !empty)
   if (!first || others.length) return states
@@ -124,7 +127,7 @@ async function setAside({ runner, log }: Context, former: readonly ClusterNode[]
   return answers.some(({ moved }) => moved)
 }
 
-async function restart(context: Context, down: readonly ClusterNode[]): Promise<void> {
+async function restart(context: ResolvedContext, down: readonly ClusterNode[]): Promise<void> {
   if (!down.length) return
   const { runner, log } = context
   answersOf(await runner.run(startServer(), down))
@@ -176,7 +179,7 @@ async function removeStaleMember(context: Context, readyServer: ClusterNode, mem
 }
 
 async function joinWaves(
-  context: Context,
+  context: ResolvedContext,
   waves: readonly (readonly ClusterNode[])[],
   joinTarget: JoinTarget,
 ): Promise<void> {
@@ -188,7 +191,7 @@ async function joinWaves(
 }
 
 async function joinWave(
-  context: Context,
+  context: ResolvedContext,
   wave: readonly ClusterNode[],
   joinTarget: JoinTarget,
 ): Promise<void> {
@@ -197,7 +200,7 @@ async function joinWave(
   await awaitVoters(context, wave)
 }
 
-const awaitVoters = (context: Context, wave: readonly ClusterNode[]) =>
+const awaitVoters = (context: ResolvedContext, wave: readonly ClusterNode[]) =>
   awaitAllJoined(context, wave, (node) =>
     context.log.info(`${node.name} is a voter, its API is ready`, nodesAre('joined', [node])),
   )

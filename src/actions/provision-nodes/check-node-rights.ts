@@ -1,4 +1,4 @@
-import type { Context } from '../../context/context.ts'
+import type { Context, ResolvedContext } from '../../context/context.ts'
 import { clusterPlace } from '../../context/open-context.ts'
 import { balancerRequests } from '../../decisions/balancer/balancer-policy.ts'
 import {
@@ -25,10 +25,10 @@ import { messageOf, UserError } from '../../runtime/errors.ts'
  * missing permission shows up later, as machines that never answer.
  * @throws UserError when the instance profile, its role or the boundary doesn't exist, or doesn't allow what nodes need
  */
-export async function checkNodeRights(context: Context): Promise<void> {
+export async function checkNodeRights(context: ResolvedContext): Promise<void> {
   const { spec, log } = context
   // A cluster that has started keeps its roles, which may be older than the boundary of the caller.
-  const getsBoundary = spec.permissionsBoundary && context.changes?.progress !== 'started'
+  const getsBoundary = spec.permissionsBoundary && context.changes.progress !== 'started'
   if (!spec.instanceProfile && !getsBoundary) return
   const check = spec.instanceProfile ? checkProfile : checkBoundary
   if (spec.instanceProfile && spec.agents)

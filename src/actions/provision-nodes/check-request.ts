@@ -1,16 +1,16 @@
-import type { Context } from '../../context/context.ts'
+import type { Context, ResolvedContext } from '../../context/context.ts'
 import { protectedCluster } from '../../context/destroy.ts'
 import { PULL_REQUEST_PREFIX } from '../../decisions/permissions/repository.ts'
-import { readApplied } from '../../decisions/settings/applied-record.ts'
-import { immutableFault } from '../../decisions/settings/desired-settings.ts'
-import type { KnownSettings } from '../../decisions/settings/kept-settings.ts'
-import { settingsError } from '../../decisions/settings/settings.ts'
 import { clustersIn, NEVER } from '../../decisions/state/expiry.ts'
 import { isTypoOf } from '../../decisions/values/did-you-mean.ts'
 import { findInstances } from '../../platform/aws/instances.ts'
 import { isByHand } from '../../platform/github/run-identity.ts'
 import { UserError } from '../../runtime/errors.ts'
 import { settingOf } from '../../runtime/next-step.ts'
+import { immutableFault } from '../../settings/resolve/desired-settings.ts'
+import { readApplied } from '../../settings/stored/applied-record.ts'
+import type { KnownSettings } from '../../settings/stored/kept-settings.ts'
+import { settingsError } from '../../settings/table/settings.ts'
 
 /**
  * Refuses to protect a cluster that is named like a pull request's and has no roles of its own. Only its
@@ -28,9 +28,9 @@ export function assertProtectable({ protect, instanceProfile, clusterName }: Con
 }
 
 /** For a restore whose first server already has the backup's data. @throws UserError unless the run that restored it was interrupted */
-export function assertRestoreUnfinished({ changes, log, spec }: Context): void {
+export function assertRestoreUnfinished({ changes, log, spec }: ResolvedContext): void {
   const message = `${spec.clusterName} was already restored from ${spec.restoreFrom}`
-  if (readApplied(changes?.stored).isRestoring) {
+  if (readApplied(changes.stored).isRestoring) {
     log.notice(`nothing is restored, because ${message}. This run finishes its start`)
     return
   }
@@ -65,13 +65,26 @@ export async function checkName(
   })
 }
 
-/** @throws UserError if `teardown: always` would delete a protected cluster */
-export function assertDeletionAllowed({ changes, spec }: Context): void {
-  if (spec.teardown !== 'always') return
+/** For `teardown: always`. @throws UserError if it would delete a protected cluster */
+export function assertDeletionAllowed({ changes, spec }: ResolvedContext): void {
   if (spec.protect)
     throw new UserError(
       `${settingOf('protect', true)} keeps ${spec.clusterName}, but ${settingOf('teardown', 'always')} would delete it`,
       { code: 'protect-with-teardown', hint: 'Nothing was changed. Remove one of them.' },
     )
-  if ((changes?.expiresAt ?? changes?.formerExpiry) === NEVER) throw protectedCluster(spec.clusterName)
+  if ((changes.expiresAt ?? changes.formerExpiry) === NEVER) throw protectedCluster(spec.clusterName)
+}
+
+/** @throws UserError if the run would leave a cluster on EC2 whose end nobody has chosen */
+export function assertLifetimeChosen({ changes, spec: { clusterName } }: ResolvedContext): void {
+  if (changes.lifetime !== 'ttl-required') return
+  if (changes.view.isProtected)
+    throw new UserError(`ttl is required to remove the protection of ${clusterName}`, {
+      code: 'ttl-required',
+      hint: `Nothing was changed. Add the time after which its machines and disks are deleted, such as ${settingOf('ttl', '30d')}.`,
+    })
+  throw new UserError(`ttl or protect is required, because ${clusterName} keeps running after this run`, {
+    code: 'ttl-required',
+    hint: `Nothing was created. Add the time after which its machines and disks are deleted, such as ${settingOf('ttl', '4h')} or ${settingOf('ttl', '30d')}. To keep it until you delete it, add ${settingOf('protect', true)}.`,
+  })
 }

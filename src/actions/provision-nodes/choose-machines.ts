@@ -1,4 +1,5 @@
-import type { Context } from '../../context/context.ts'
+import type { ResolvedContext } from '../../context/context.ts'
+import { capacityOptions } from '../../decisions/machines/capacity-options.ts'
 import { lacksMachines, launchPlan, type PoolRequest } from '../../decisions/machines/launch-plan.ts'
 import {
   type MachinePool,
@@ -8,9 +9,6 @@ import {
 } from '../../decisions/machines/machine-pools.ts'
 import { type PlannedMachines, plannedMachines } from '../../decisions/machines/plan.ts'
 import { requestedRanges } from '../../decisions/network/group-rules.ts'
-import { RUNNER } from '../../decisions/settings/access.ts'
-import { capacityOptions } from '../../decisions/settings/capacity-options.ts'
-import type { ClusterSpec } from '../../decisions/settings/spec.ts'
 import { type ClusterNodes, subnetsInUse } from '../../decisions/state/nodes.ts'
 import { timeTag } from '../../decisions/state/tags.ts'
 import { chooseCopied, chooseImage } from '../../features/machine-images/choose-image.ts'
@@ -22,6 +20,8 @@ import { allOf } from '../../runtime/all-of.ts'
 import { hintOf, messageOf, UserError } from '../../runtime/errors.ts'
 import { fetchWithRetry } from '../../runtime/http-request.ts'
 import type { RetryOptions } from '../../runtime/retry-request.ts'
+import { RUNNER } from '../../settings/table/access.ts'
+import type { ClusterSpec } from '../../settings/table/spec.ts'
 import { checkNodeRights } from './check-node-rights.ts'
 import { checkSecurityGroups, planNetwork, validateNetwork } from './choose-network.ts'
 import { chooseVersion } from './choose-version.ts'
@@ -49,7 +49,7 @@ export interface Choice {
 }
 
 /** @throws UserError with every invalid setting */
-export async function chooseMachines(context: Context): Promise<Choice> {
+export async function chooseMachines(context: ResolvedContext): Promise<Choice> {
   const { spec } = context
   const existing = await context.nodes()
   assertGroupsDetached(context, existing)
@@ -62,7 +62,7 @@ export async function chooseMachines(context: Context): Promise<Choice> {
 type Lookups = Omit<Choice, 'launches'>
 
 /** Runs all lookups at the same time, so that their errors are reported together. */
-async function lookUpAndValidate(context: Context, existing: ClusterNodes): Promise<Lookups> {
+async function lookUpAndValidate(context: ResolvedContext, existing: ClusterNodes): Promise<Lookups> {
   const { spec, aws, log } = context
   const requested = machinePools(spec)
   const types = describeTypes(
@@ -109,7 +109,7 @@ async function lookUpAndValidate(context: Context, existing: ClusterNodes): Prom
   return { network: found, endpoints, ranges, pools, rke2Version, existing }
 }
 
-function reportChoice({ log, copy }: Context, { network, pools, rke2Version }: Lookups): void {
+function reportChoice({ log, copy }: ResolvedContext, { network, pools, rke2Version }: Lookups): void {
   if (copy)
     log.info(`a copy of ${copy.name}, which was saved from ${copy.cluster} at ${timeTag(copy.savedAt)}`)
   if (network.chosen) log.info(network.chosen)
@@ -127,7 +127,7 @@ const describeBaked = ({ baked }: Image) =>
 const zonesOf = (network: Network) => network.subnets.map((subnet) => subnet.zone)
 
 function poolChooser(
-  context: Context,
+  context: ResolvedContext,
   zones: readonly string[],
   facts: ReadonlyMap<string, TypeFacts>,
   version: Promise<string>,

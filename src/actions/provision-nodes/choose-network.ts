@@ -1,4 +1,4 @@
-import type { Context } from '../../context/context.ts'
+import type { Context, ResolvedContext } from '../../context/context.ts'
 import type { MachinePool, TypeFacts } from '../../decisions/machines/machine-pools.ts'
 import { networkFaults } from '../../decisions/network/network-faults.ts'
 import { chooseZones, missingSubnets, zoneCountOfNewVpc } from '../../decisions/network/own-vpc.ts'
@@ -11,7 +11,7 @@ import { UserError } from '../../runtime/errors.ts'
 
 /** The cluster's own VPC as it will be after the run. Resources that don't exist yet have an empty id. */
 export async function planNetwork(
-  { aws, spec, copy }: Context,
+  { aws, spec, copy }: ResolvedContext,
   pools: readonly MachinePool[],
   types: Promise<ReadonlyMap<string, TypeFacts>>,
 ): Promise<Network> {

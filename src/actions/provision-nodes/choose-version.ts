@@ -1,4 +1,4 @@
-import type { Context } from '../../context/context.ts'
+import type { Context, ResolvedContext } from '../../context/context.ts'
 import { hasStarted } from '../../context/progress.ts'
 import { resolveVersion } from '../../context/resolve-version.ts'
 import { askServers } from '../../context/running-versions.ts'
@@ -22,7 +22,7 @@ import {
  * may move between two runs.
  * @throws UserError when the version can't be resolved, or differs from that of existing machines without a running cluster
  */
-export async function chooseVersion(context: Context, existing: ClusterNodes): Promise<string> {
+export async function chooseVersion(context: ResolvedContext, existing: ClusterNodes): Promise<string> {
   const { spec } = context
   if (context.copy) return context.copy.rke2Version
   const version = await findVersion(context, existing)
@@ -36,7 +36,7 @@ export async function chooseVersion(context: Context, existing: ClusterNodes): P
   return version
 }
 
-async function findVersion(context: Context, { servers, agents }: ClusterNodes): Promise<string> {
+async function findVersion(context: ResolvedContext, { servers, agents }: ClusterNodes): Promise<string> {
   const { spec, log, changes } = context
   // A restore ignores agents: those that have outlived all servers may be older than the snapshot.
   const nodes = spec.restoreFrom ? servers : [...servers, ...agents]
@@ -46,7 +46,7 @@ async function findVersion(context: Context, { servers, agents }: ClusterNodes):
   if (asked === undefined) return known
   const isChannel = !asked.startsWith('v')
   // Only the channel's server knows whether stable or latest has moved on, so this is logged either way.
-  if (changes?.progress === 'started' && isChannel)
+  if (changes.progress === 'started' && isChannel)
     log.info(
       `${spec.clusterName} stays on RKE2 ${known}, because rke2-version ${asked} only selects the version of a new cluster. To upgrade, run ${step('upgrade', { 'rke2-version': asked })}`,
     )
@@ -55,13 +55,13 @@ async function findVersion(context: Context, { servers, agents }: ClusterNodes):
 }
 
 /** The error for a minor or exact `rke2-version` that not all machines of an existing cluster run; undefined if they do. */
-export async function findVersionConflict(context: Context): Promise<UserError | undefined> {
+export async function findVersionConflict(context: ResolvedContext): Promise<UserError | undefined> {
   const { changes, copy, spec } = context
   const asked = spec.rke2Version
   if (copy || !asked?.startsWith('v')) return undefined
   const nodes = await context.nodes()
   const launched = nodes.servers.flatMap(({ rke2Version }) => rke2Version || [])
-  if (changes?.progress !== 'started') {
+  if (changes.progress !== 'started') {
     const other = launched.find((version) => excludes(asked, version))
     return other ? launchedForAnother(spec, other) : undefined
   }

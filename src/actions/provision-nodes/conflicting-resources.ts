@@ -1,4 +1,4 @@
-import type { Context } from '../../context/context.ts'
+import type { Context, ResolvedContext } from '../../context/context.ts'
 import { BALANCED_PORTS } from '../../decisions/network/port-matrix.ts'
 import { names, roleNames } from '../../decisions/state/names.ts'
 import {
@@ -14,7 +14,10 @@ import { UserError } from '../../runtime/errors.ts'
 import type { Choice } from './choose-machines.ts'
 
 /** The context for checks of names. A running cluster has its roles, and only a load balancer needs its service. */
-export function forChecks(context: Context, hasRoles = context.changes?.progress === 'started'): Context {
+export function forChecks(
+  context: ResolvedContext,
+  hasRoles = context.changes.progress === 'started',
+): ResolvedContext {
   const { aws, spec } = context
   const services = compact([hasRoles && ('iam' as const), spec.balancer !== 'nlb' && ('elb' as const)])
   return { ...context, aws: skipOutages(aws, services) }

@@ -1,11 +1,11 @@
-import { cloudInput } from '../../decisions/settings/cloud-input.ts'
-import { inputsFor } from '../../decisions/settings/inputs.ts'
-import { jobStatusInput } from '../../decisions/settings/lifetime.ts'
 import { choice } from '../../decisions/values/values.ts'
 import { defineOperation, endJob, runInFrame } from '../../entry/define-operation.ts'
 import { confirmTtlInput, inputsOf } from '../../entry/inputs-of.ts'
 import { clusterOutputs, costOutput, failureOutput, nameOutput } from '../../entry/outputs.ts'
 import { NOT_GIVEN } from '../../runtime/inputs.ts'
+import { cloudInput } from '../../settings/table/cloud-input.ts'
+import { inputsFor } from '../../settings/table/inputs.ts'
+import { jobStatusInput } from '../../settings/table/lifetime.ts'
 
 export const provisionNodes = defineOperation({
   id: 'provision-nodes',

@@ -1,12 +1,10 @@
-import type { Context } from '../../context/context.ts'
+import type { Context, ResolvedContext } from '../../context/context.ts'
 import type { Permit } from '../../context/destroy.ts'
 import { confirmTokens, ensureToken } from '../../context/ensure-token.ts'
-import { warnAboutLostRegistries } from '../../context/lost-settings.ts'
 import { reportCaller } from '../../context/open-context.ts'
 import { ownership } from '../../context/ownership.ts'
 import { awaitWithinTimeout, retryUntilVisible } from '../../context/retry-until-visible.ts'
 import { isBalanced } from '../../decisions/network/port-matrix.ts'
-import { exposedNodes } from '../../decisions/settings/exposed-ports.ts'
 import {
   allNodes,
   type ClusterNode,
@@ -32,6 +30,8 @@ import { allOf } from '../../runtime/all-of.ts'
 import { nodesAre } from '../../runtime/events.ts'
 import { step, thisStep } from '../../runtime/next-step.ts'
 import { pluralize } from '../../runtime/pluralize.ts'
+import { warnAboutLostRegistries } from '../../settings/lost-settings.ts'
+import { exposedNodes } from '../../settings/values/exposed-ports.ts'
 import { takeOver } from '../teardown/cluster-owner.ts'
 import { chooseMachines } from './choose-machines.ts'
 import { assertNoConflicts, forChecks } from './conflicting-resources.ts'
@@ -46,7 +46,7 @@ import { checkLaunches, checkQuorum, checkQuotas } from './preflight.ts'
 export const ec2Lifecycle: MachineLifecycle = { provision, remove: terminate, removalObstacles }
 
 /** Creates everything that the cluster needs in AWS. */
-async function provision(context: Context): Promise<void> {
+async function provision(context: ResolvedContext): Promise<void> {
   const chosen = await chooseMachines(context)
   const owner = await ownership(context)
   const tags = clusterTags(owner)
@@ -60,7 +60,7 @@ async function provision(context: Context): Promise<void> {
   ])
   const runTags = await takeOver(context, owner)
   // Existing machines are protected first, because a launch may fail.
-  const expiresAt = context.changes?.expiresAt ?? owner.expiresAt
+  const expiresAt = context.changes.expiresAt ?? owner.expiresAt
   await ensureProtection(context, allNodes(chosen.existing), expiresAt)
   const network = await ensureNetwork(context, chosen.network, tags)
   const choice = { ...chosen, network }

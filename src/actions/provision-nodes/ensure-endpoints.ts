@@ -1,6 +1,5 @@
 import type { Context } from '../../context/context.ts'
 import { awaitWithinTimeout, retryUntilVisible } from '../../context/retry-until-visible.ts'
-import { isIsolated } from '../../decisions/settings/spec.ts'
 import { names } from '../../decisions/state/names.ts'
 import type { Tags } from '../../decisions/state/tags.ts'
 import { enableDnsHostnames } from '../../platform/aws/closed-network.ts'
@@ -11,6 +10,7 @@ import { ensureSecurityGroup } from '../../platform/aws/security-groups.ts'
 import { runForEach, runTogether } from '../../platform/nodes/run-together.ts'
 import { messageOf, UserError } from '../../runtime/errors.ts'
 import { settingOf, thisStep } from '../../runtime/next-step.ts'
+import { isIsolated } from '../../settings/table/spec.ts'
 import type { Choice } from './choose-machines.ts'
 
 /**

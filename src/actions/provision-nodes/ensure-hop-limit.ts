@@ -1,9 +1,7 @@
-import type { Context } from '../../context/context.ts'
+import type { ResolvedContext } from '../../context/context.ts'
 import { ownerTags } from '../../context/ownership.ts'
 import { awaitWithinTimeout } from '../../context/retry-until-visible.ts'
-import { unknownSettings } from '../../context/unknown-settings.ts'
 import { ebsController } from '../../decisions/node-config/ebs-controller.ts'
-import { isIsolated } from '../../decisions/settings/spec.ts'
 import { allNodes, type ClusterNode } from '../../decisions/state/nodes.ts'
 import { protectCharts } from '../../phases/nodes/prepare-restart.ts'
 import { findReadyServer } from '../../phases/nodes/ready-server.ts'
@@ -13,14 +11,16 @@ import { moveEbsController } from '../../platform/nodes/system-scripts.ts'
 import { UserError } from '../../runtime/errors.ts'
 import { listNodes } from '../../runtime/name-ranges.ts'
 import { settingOf, thisStep } from '../../runtime/next-step.ts'
+import { isIsolated } from '../../settings/table/spec.ts'
+import { unknownSettings } from '../../settings/unknown-settings.ts'
 
 // An answer of the metadata service passes Cilium on its way to a pod: 2 hops are too few (cilium/cilium#25232).
 const HOPS_TO_PODS = 3
 
 /** Gives existing machines `metadata-hop-limit`. A higher limit than a machine has is only set by a run that asks for it. */
-export async function ensureHopLimit(context: Context): Promise<void> {
+export async function ensureHopLimit(context: ResolvedContext): Promise<void> {
   const { spec, aws, changes, log } = context
-  if (!changes || unknownSettings(context).includes('metadata-hop-limit')) return
+  if (unknownSettings(context).includes('metadata-hop-limit')) return
   const wanted = spec.metadataHopLimit
   const nodes = await context.nodes()
   const mayRaise = 'metadata-hop-limit' in changes.chosen
@@ -43,7 +43,10 @@ const MISSING = {
 }
 
 /** Moves the EBS driver's controller to the host's network, where it gets the servers' role at any hop limit. */
-async function ensureHostController(context: Context, servers: readonly ClusterNode[]): Promise<void> {
+async function ensureHostController(
+  context: ResolvedContext,
+  servers: readonly ClusterNode[],
+): Promise<void> {
   const { spec, aws } = context
   const [server, tags] = await Promise.all([findReadyServer(context, servers), ownerTags(context)])
   await protectCharts(

@@ -1,4 +1,4 @@
-import type { Context } from '../../context/context.ts'
+import type { Context, ResolvedContext } from '../../context/context.ts'
 import { terminateLaunched } from '../../context/destroy.ts'
 import { allNodes, type ClusterNode, type ClusterNodes, idsOf } from '../../decisions/state/nodes.ts'
 import { currentCloud } from '../../platform/aws/cloud.ts'
@@ -13,7 +13,10 @@ import { startStopped } from './switch-machines.ts'
  * @returns all machines of the cluster, running
  * @throws UserError as `launchMachines` does, or when machines are not running in time
  */
-export async function ensureMachines(context: Context, launch: LaunchSettings): Promise<ClusterNodes> {
+export async function ensureMachines(
+  context: ResolvedContext,
+  launch: LaunchSettings,
+): Promise<ClusterNodes> {
   const launched = await launchMachines(context, launch)
   if (allNodes(launch.choice.existing).length) await startStopped(context)
   const running = await awaitRunning(context)

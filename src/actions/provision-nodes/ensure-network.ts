@@ -1,4 +1,4 @@
-import type { Context } from '../../context/context.ts'
+import type { Context, ResolvedContext } from '../../context/context.ts'
 import { NotListedError, retryUntilVisible } from '../../context/retry-until-visible.ts'
 import { missingSubnets } from '../../decisions/network/own-vpc.ts'
 import { names } from '../../decisions/state/names.ts'
@@ -22,7 +22,11 @@ import {
 import { runTogether } from '../../platform/nodes/run-together.ts'
 
 /** The network for the cluster: the user's own VPC, or one for this cluster, whose missing parts are created. */
-export async function ensureNetwork(context: Context, planned: Network, tags: Tags): Promise<Network> {
+export async function ensureNetwork(
+  context: ResolvedContext,
+  planned: Network,
+  tags: Tags,
+): Promise<Network> {
   const { spec, log } = context
   if (!spec.createVpc) return planned
   const { ec2 } = context.aws
@@ -69,7 +73,11 @@ function createOnce<T>(
   })
 }
 
-function ensureSubnets(context: Context, own: OwnResource, zones: readonly string[]): Promise<OwnVpc> {
+function ensureSubnets(
+  context: ResolvedContext,
+  own: OwnResource,
+  zones: readonly string[],
+): Promise<OwnVpc> {
   const { ec2 } = context.aws
   return retryUntilVisible(context, 'the subnets', async () => {
     const vpc = await findOwnVpc(ec2, own.cluster)

@@ -1,10 +1,8 @@
-import type { Context } from '../../context/context.ts'
+import type { ResolvedContext } from '../../context/context.ts'
 import { clusterPlace } from '../../context/open-context.ts'
 import { retryUntilVisible } from '../../context/retry-until-visible.ts'
 import { nodePolicy } from '../../decisions/permissions/node-policy.ts'
 import { revokesAccess, statementsToWrite } from '../../decisions/permissions/statements-to-write.ts'
-import { parseSettings } from '../../decisions/settings/kept-settings.ts'
-import { specOf } from '../../decisions/settings/spec.ts'
 import type { Role } from '../../decisions/state/nodes.ts'
 import { distinctRoles, findNodeRoles } from '../../migrations/shared-role.ts'
 import { awsCode } from '../../platform/aws/errors.ts'
@@ -13,15 +11,17 @@ import { fetchStatements, parseStatements } from '../../platform/aws/role-statem
 import { skipOutages, warnIfSkipped } from '../../platform/aws/skip-outages.ts'
 import { describeError, firstLineOf, hintOf, UserError } from '../../runtime/errors.ts'
 import { DETAIL } from '../../runtime/events.ts'
+import { parseSettings } from '../../settings/stored/kept-settings.ts'
+import { specOf } from '../../settings/table/spec.ts'
 
 /**
  * Gives each existing role of the cluster the policy that all its settings need. No other code changes these
  * policies. A role of the user's own is not changed.
  */
-export async function ensurePolicies(context: Context, given?: Record<Role, string>): Promise<void> {
+export async function ensurePolicies(context: ResolvedContext, given?: Record<Role, string>): Promise<void> {
   const { aws, spec, changes, log } = context
   if (spec.instanceProfile) return
-  if (changes?.progress !== 'started' || needsOtherPolicies(context)) return writePolicies(context, given)
+  if (changes.progress !== 'started' || needsOtherPolicies(context)) return writePolicies(context, given)
   // This only repairs, which is not worth waiting for an outage.
   await writePolicies({ ...context, aws: skipOutages(aws, ['iam', 'sts']) }, given).catch(
     warnIfSkipped(log, 'could not check whether the nodes’ roles have what the settings need'),
@@ -29,8 +29,8 @@ export async function ensurePolicies(context: Context, given?: Record<Role, stri
 }
 
 /** Whether the settings of this run need other permissions than the stored ones. */
-function needsOtherPolicies({ aws, changes, spec }: Context): boolean {
-  if (changes?.stored === undefined) return true
+function needsOtherPolicies({ aws, changes, spec }: ResolvedContext): boolean {
+  if (changes.stored === undefined) return true
   if (changes.after === changes.stored) return false
   const former = specOf({ ...parseSettings(changes.stored), 'cluster-name': spec.clusterName })
   const place = { cluster: spec.clusterName, region: aws.region, account: '', partition: 'aws' }
@@ -39,14 +39,17 @@ function needsOtherPolicies({ aws, changes, spec }: Context): boolean {
   )
 }
 
-async function writePolicies(context: Context, given: Record<Role, string> | undefined): Promise<void> {
+async function writePolicies(
+  context: ResolvedContext,
+  given: Record<Role, string> | undefined,
+): Promise<void> {
   const { aws, spec, changes, log } = context
   const [roles, place] = await Promise.all([given ?? findNodeRoles(context, true), clusterPlace(context)])
   for (const { role, name } of distinctRoles(roles))
     await retryUntilVisible(context, name, async () => {
-      const desired = parseStatements(nodePolicy(place, spec, role, changes?.formers))
+      const desired = parseStatements(nodePolicy(place, spec, role, changes.formers))
       const current = await fetchStatements(aws.iam, name)
-      const Statement = statementsToWrite(desired, current, changes?.isComplete ?? true)
+      const Statement = statementsToWrite(desired, current, changes.isComplete)
       if (!Statement) return
       const policy = JSON.stringify({ Version: '2012-10-17', Statement })
       await putPolicy(aws.iam, { name, policy }).catch((error: unknown) => {
@@ -71,7 +74,7 @@ const accessKept = (role: string, refusal: unknown) =>
  * Like `ensurePolicies`, but only warns if IAM denies the change, so that the run can do its other work.
  * For example, a role can't be changed if it lacks the boundary of a stack that was deployed later.
  */
-export const tryEnsurePolicies = (context: Context, roles?: Record<Role, string>): Promise<void> =>
+export const tryEnsurePolicies = (context: ResolvedContext, roles?: Record<Role, string>): Promise<void> =>
   ensurePolicies(context, roles).catch((error: unknown) => {
     if (awsCode(error) !== 'AccessDenied') throw error
     context.log.warning(

@@ -1,4 +1,4 @@
-import type { Context } from '../../context/context.ts'
+import type { ResolvedContext } from '../../context/context.ts'
 import { clusterPlace } from '../../context/open-context.ts'
 import { retryUntilVisible } from '../../context/retry-until-visible.ts'
 import { nodePolicy, nodeRights } from '../../decisions/permissions/node-policy.ts'
@@ -16,7 +16,11 @@ import { tryEnsurePolicies } from './ensure-policies.ts'
 type Profiles = Record<Role, string>
 
 /** Names of the instance profiles for servers and agents: the user's own, or those that are created for this cluster. */
-export async function ensureProfiles(context: Context, choice: Choice, tags: Tags): Promise<Profiles> {
+export async function ensureProfiles(
+  context: ResolvedContext,
+  choice: Choice,
+  tags: Tags,
+): Promise<Profiles> {
   const { spec, aws } = context
   if (spec.instanceProfile) return { server: spec.instanceProfile, agent: spec.instanceProfile }
   if (!aws.policy.outages.hasSkipped()) return createProfiles(context, choice, tags)
@@ -36,10 +40,10 @@ export async function ensureProfiles(context: Context, choice: Choice, tags: Tag
 
 /** Asks only EC2. Undefined unless the cluster is running, and has a machine with its own profile in each role that gets a new one. */
 async function findProfilesInUse(
-  { aws, changes, spec }: Context,
+  { aws, changes, spec }: ResolvedContext,
   { launches }: Choice,
 ): Promise<Profiles | undefined> {
-  if (changes?.progress !== 'started') return undefined
+  if (changes.progress !== 'started') return undefined
   const profiles = roleNames(spec.clusterName, aws.region)
   const instances = await findInstances(aws.ec2, { cluster: spec.clusterName })
   const isInUse = ({ role }: { role: Role }) =>
@@ -47,7 +51,7 @@ async function findProfilesInUse(
   return launches.every(isInUse) ? profiles : undefined
 }
 
-async function createProfiles(context: Context, { existing }: Choice, tags: Tags): Promise<Profiles> {
+async function createProfiles(context: ResolvedContext, { existing }: Choice, tags: Tags): Promise<Profiles> {
   const { spec, aws, log } = context
   const [roles, place] = await Promise.all([
     findNodeRoles(context, allNodes(existing).length > 0),

@@ -1,4 +1,4 @@
-import type { Context } from '../../context/context.ts'
+import type { ResolvedContext } from '../../context/context.ts'
 import { retryUntilVisible } from '../../context/retry-until-visible.ts'
 import {
   describePeople,
@@ -24,13 +24,13 @@ import { planGroup } from './plan-rules.ts'
  * They are created first, because their tags name the cluster's owner.
  */
 export async function ensureSecurityGroups(
-  context: Context,
+  context: ResolvedContext,
   { network, ranges }: Pick<Choice, 'network' | 'ranges'>,
   tags: Tags,
 ): Promise<{ nodes: string; balancer: string | undefined }> {
   const { spec, aws, log } = context
   const { clusterName } = spec
-  const group = (own: Context, name: string, description: string, more: Tags = {}) =>
+  const group = (own: ResolvedContext, name: string, description: string, more: Tags = {}) =>
     retryUntilVisible(own, name, () =>
       ensureSecurityGroup(aws.ec2, { name, description, vpcId: network.vpcId, tags: { ...tags, ...more } }),
     )
@@ -61,7 +61,7 @@ export async function ensureSecurityGroups(
 
 /** Opens before it closes, so that a failure locks nobody out. @returns the rules that the group has now */
 async function ensureRules(
-  context: Context,
+  context: ResolvedContext,
   { id, rules: existing }: ExistingGroup,
   desired: readonly GroupRule[],
   ranges: ClientRanges,

@@ -1,9 +1,9 @@
-import type { Context } from '../../context/context.ts'
+import type { Context, ResolvedContext } from '../../context/context.ts'
 import { awaitWithinTimeout } from '../../context/retry-until-visible.ts'
+import type { CapacityOption } from '../../decisions/machines/capacity-options.ts'
 import { machineDisks } from '../../decisions/machines/disks.ts'
 import { launchDelays } from '../../decisions/machines/launch-pace.ts'
 import { launchPlan, type PlannedLaunch } from '../../decisions/machines/launch-plan.ts'
-import type { CapacityOption } from '../../decisions/settings/capacity-options.ts'
 import { type ClusterNode, type ClusterNodes, nodePrefixOf, type Role } from '../../decisions/state/nodes.ts'
 import { stopsOnShutdown } from '../../decisions/state/shutdown.ts'
 import { launchTags, type Tags, tagKeys } from '../../decisions/state/tags.ts'
@@ -36,7 +36,7 @@ export interface LaunchSettings {
  * @returns their ids
  * @throws UserError when there is no capacity, EC2 refuses, or a machine is terminated at its start
  */
-export async function launchMachines(context: Context, settings: LaunchSettings): Promise<string[]> {
+export async function launchMachines(context: ResolvedContext, settings: LaunchSettings): Promise<string[]> {
   const { spec, clock, log } = context
   const existing = await context.nodes()
   const plans = launchPlan(spec.clusterName, settings.choice.pools, existing)
@@ -54,7 +54,7 @@ export async function launchMachines(context: Context, settings: LaunchSettings)
   const launched: string[] = []
   const launches = all.map((request, index) => ({ request, delaySeconds: delays[index] ?? 0 }))
   const launchAfterDelay = async (
-    launchContext: Context,
+    launchContext: ResolvedContext,
     { request, delaySeconds }: (typeof launches)[number],
   ) => {
     await clock.sleep(delaySeconds * 1000, launchContext.signal)
@@ -74,7 +74,7 @@ export async function launchMachines(context: Context, settings: LaunchSettings)
 }
 
 function launchAt(
-  { clock, copy, spec }: Context,
+  { clock, copy, spec }: ResolvedContext,
   { choice, ...settings }: LaunchSettings,
   { pool, planned, option }: { pool: ChosenPool; planned: PlannedLaunch; option: CapacityOption },
 ): Omit<Launch, 'clientToken'> {

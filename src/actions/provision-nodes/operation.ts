@@ -1,18 +1,17 @@
 import { passOnSettings } from '../../context/chain.ts'
-import type { Context } from '../../context/context.ts'
-import { finishRestore } from '../../context/resolve-settings.ts'
-import { withAllUnknown } from '../../context/unknown-settings.ts'
+import type { ResolvedContext } from '../../context/context.ts'
 import type { Operation } from '../../operations/operation.ts'
 import type { CostOutput } from '../../operations/outputs.ts'
 import { type ProvisionInputs, provisionPlanner, type UpPlan } from '../../operations/plan-start.ts'
 import { runStart } from '../../operations/run-start.ts'
 import { holdOnFailure } from '../../phases/lifetime/hold.ts'
 import { storeRegistries } from '../../phases/nodes/install-on.ts'
+import { finishRestore } from '../../settings/store-settings.ts'
+import { withAllUnknown } from '../../settings/unknown-settings.ts'
 
 /** The action provision-nodes, the first of the six. */
 export const beginChain: Operation<ProvisionInputs, UpPlan, CostOutput> = {
   ...provisionPlanner,
-  repairsRoles: true,
   isShort: () => true,
   work(plan, inputs, io) {
     const startedAt = io.clock.now()
@@ -20,7 +19,7 @@ export const beginChain: Operation<ProvisionInputs, UpPlan, CostOutput> = {
     const { restore, copy } = plan
     const start = { action: 'provision-nodes', restore, copy, costIo: io } as const
     // Without `teardown`, a workflow may give settings to its later steps.
-    const provision = (context: Context) =>
+    const provision = (context: ResolvedContext) =>
       runStart(inputs.teardown ? withAllUnknown(context) : context, start)
     return {
       phases:
@@ -29,7 +28,7 @@ export const beginChain: Operation<ProvisionInputs, UpPlan, CostOutput> = {
           : [provision, storeRegistries],
       async onSuccess(context) {
         const { changes, spec } = context
-        const isLeftOnFailure = changes?.progress === 'new' && (!mayDelete || spec.teardown === 'never')
+        const isLeftOnFailure = changes.progress === 'new' && (!mayDelete || spec.teardown === 'never')
         const chain = {
           startedAt,
           isContinued: false,

@@ -1,4 +1,4 @@
-import type { Context } from '../../context/context.ts'
+import type { ResolvedContext } from '../../context/context.ts'
 import {
   budgetOf,
   type CostBudget,
@@ -6,7 +6,6 @@ import {
   excessOf,
   type Usage,
 } from '../../decisions/permissions/budget.ts'
-import { hasCredentialProvider } from '../../decisions/settings/credential-provider.ts'
 import { endOfLimit } from '../../decisions/state/age-limit.ts'
 import { BACKSTOP_SECONDS, timeFrom } from '../../decisions/state/expiry.ts'
 import { allNodes, type ClusterNodes } from '../../decisions/state/nodes.ts'
@@ -16,11 +15,12 @@ import { canFallBack, describeFailedCall, warnOfFallback } from '../../platform/
 import { findStackTags } from '../../platform/aws/find-setup.ts'
 import { skipOutages } from '../../platform/aws/skip-outages.ts'
 import { throwAll, UserError } from '../../runtime/errors.ts'
+import { hasCredentialProvider } from '../../settings/values/credential-provider.ts'
 import type { Choice } from './choose-machines.ts'
 
 /** What the launches of a pull request would use beyond the budget of its stack. Warns if the sweep will end the cluster early. */
 export async function planBudget(
-  context: Context,
+  context: ResolvedContext,
   { launches, network, existing }: Choice,
 ): Promise<{ message: string; hint: string }[]> {
   const { aws, spec } = context
@@ -53,7 +53,7 @@ export async function planBudget(
 }
 
 async function warnAboutAge(
-  { aws, spec, clock, log, changes }: Context,
+  { aws, spec, clock, log, changes }: ResolvedContext,
   budget: CostBudget,
   nodes: ClusterNodes,
 ) {
@@ -63,7 +63,7 @@ async function warnAboutAge(
     ? await findOrigin(aws, spec.clusterName).catch(() => undefined)
     : undefined
   const end = endOfLimit(origin?.createdAt || now, budget)
-  const expiresAt = changes?.expiresAt ?? changes?.formerExpiry ?? timeFrom(now, spec.ttl ?? BACKSTOP_SECONDS)
+  const expiresAt = changes.expiresAt ?? changes.formerExpiry ?? timeFrom(now, spec.ttl ?? BACKSTOP_SECONDS)
   if (expiresAt > end)
     log.warning(
       `regardless of ttl and protect, the sweep deletes the cluster of a pull request after ${budget.hours} hours, in this case from ${timeTag(end)}. The stack’s parameter PullRequestHours changes that`,
@@ -71,7 +71,7 @@ async function warnAboutAge(
 }
 
 /** @throws UserError with each parameter of the stack that would refuse a launch */
-export async function checkBudget(context: Context, choice: Choice): Promise<void> {
+export async function checkBudget(context: ResolvedContext, choice: Choice): Promise<void> {
   const refusals = await planBudget(context, choice)
   throwAll(
     refusals.map(

@@ -10,7 +10,6 @@ import {
   unreachableArtifacts,
   unreachableBalancer,
 } from '../../decisions/network/egress.ts'
-import { isIsolated } from '../../decisions/settings/spec.ts'
 import {
   allowsPrivateDns,
   findGatewayEndpoints,
@@ -20,6 +19,7 @@ import {
 import { type EndpointService, endpointServices } from '../../platform/aws/endpoints.ts'
 import type { Network } from '../../platform/aws/network.ts'
 import { UserError } from '../../runtime/errors.ts'
+import { isIsolated } from '../../settings/table/spec.ts'
 
 /** VPC endpoints to create. */
 export interface PlannedEndpoints {

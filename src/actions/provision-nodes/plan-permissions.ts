@@ -1,4 +1,4 @@
-import type { Context } from '../../context/context.ts'
+import type { Context, ResolvedContext } from '../../context/context.ts'
 import { ownerTags } from '../../context/ownership.ts'
 import type { PlannedMachines, PlannedResource } from '../../decisions/machines/plan.ts'
 import { names } from '../../decisions/state/names.ts'
@@ -26,7 +26,7 @@ export function refusalsOf(calls: readonly TriedCall[]): { message: string; hint
 
 /** Tries the calls that create paid resources or come first, one for each kind of launch. EC2 executes none of them. */
 export async function planPermissions(
-  context: Context,
+  context: ResolvedContext,
   choice: Choice,
   resources: readonly PlannedResource[],
 ): Promise<TriedCall[]> {

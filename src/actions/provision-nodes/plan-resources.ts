@@ -1,9 +1,7 @@
-import type { Context } from '../../context/context.ts'
+import type { Context, ResolvedContext } from '../../context/context.ts'
 import { named, type PlannedResource, type ResourceKind } from '../../decisions/machines/plan.ts'
 import { BALANCED_PORTS } from '../../decisions/network/port-matrix.ts'
 import { nodeRights } from '../../decisions/permissions/node-policy.ts'
-import { describeExposed } from '../../decisions/settings/exposed-ports.ts'
-import { isIsolated } from '../../decisions/settings/spec.ts'
 import { names } from '../../decisions/state/names.ts'
 import { allNodes } from '../../decisions/state/nodes.ts'
 import { distinctRoles, findNodeRoles } from '../../migrations/shared-role.ts'
@@ -14,11 +12,13 @@ import { findRoleAndProfile } from '../../platform/aws/roles.ts'
 import { findSecurityGroups } from '../../platform/aws/security-groups.ts'
 import { warnIfSkipped } from '../../platform/aws/skip-outages.ts'
 import { findTaggedTargetGroups } from '../../platform/balancer/tagged-balancers.ts'
+import { isIsolated } from '../../settings/table/spec.ts'
+import { describeExposed } from '../../settings/values/exposed-ports.ts'
 import type { Choice } from './choose-machines.ts'
 import { forChecks } from './conflicting-resources.ts'
 
 /** All resources of a cluster except its machines: those that exist, and those that a run would create. */
-export async function planResources(context: Context, choice: Choice): Promise<PlannedResource[]> {
+export async function planResources(context: ResolvedContext, choice: Choice): Promise<PlannedResource[]> {
   const { aws, spec } = context
   const { clusterName } = spec
   const [groups, balancer, targetGroups, parameters] = await Promise.all([

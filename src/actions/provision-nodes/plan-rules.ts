@@ -1,5 +1,4 @@
-import type { Context } from '../../context/context.ts'
-import { unknownSettings } from '../../context/unknown-settings.ts'
+import type { ResolvedContext } from '../../context/context.ts'
 import type { NewRules } from '../../decisions/machines/new-resources.ts'
 import {
   describePeople,
@@ -9,10 +8,11 @@ import {
   type Runner,
 } from '../../decisions/network/group-rules.ts'
 import { describeJobRule } from '../../decisions/network/runner-rules.ts'
-import { RUNNER } from '../../decisions/settings/access.ts'
 import { names } from '../../decisions/state/names.ts'
 import { findClusterGroups } from '../../platform/aws/security-groups.ts'
 import { isByHand } from '../../platform/github/run-identity.ts'
+import { RUNNER } from '../../settings/table/access.ts'
+import { unknownSettings } from '../../settings/unknown-settings.ts'
 import type { Choice, ClientRanges } from './choose-machines.ts'
 
 interface GroupRequest {
@@ -22,7 +22,7 @@ interface GroupRequest {
 }
 
 /** What this run changes in one security group. */
-export const planGroup = (context: Context, { existing, desired, ranges }: GroupRequest) =>
+export const planGroup = (context: ResolvedContext, { existing, desired, ranges }: GroupRequest) =>
   planRules({
     existing,
     desired,
@@ -32,8 +32,8 @@ export const planGroup = (context: Context, { existing, desired, ranges }: Group
   })
 
 /** A person's rule outlasts the command only if this command asks for `runner`, because a stored `runner` may have been meant for jobs. */
-function runnerAt({ run, changes }: Context, source: string): Runner {
-  const hasAsked = [changes?.chosen['allowed-cidrs'], changes?.chosen['expose-cidrs']].flat().includes(RUNNER)
+function runnerAt({ run, changes }: ResolvedContext, source: string): Runner {
+  const hasAsked = [changes.chosen['allowed-cidrs'], changes.chosen['expose-cidrs']].flat().includes(RUNNER)
   return {
     source,
     description: describeJobRule(run),
@@ -42,7 +42,7 @@ function runnerAt({ run, changes }: Context, source: string): Runner {
 }
 
 /** The rules of the fullest security group to which this run adds any. Both groups have the same quota. */
-export async function countRules(context: Context, { network, ranges }: Choice): Promise<NewRules> {
+export async function countRules(context: ResolvedContext, { network, ranges }: Choice): Promise<NewRules> {
   const { aws, spec } = context
   const found = await findClusterGroups(aws.ec2, spec.clusterName)
   const groupNamed = (name: string) =>

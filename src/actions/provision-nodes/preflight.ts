@@ -1,6 +1,5 @@
-import type { Context } from '../../context/context.ts'
+import type { Context, ResolvedContext } from '../../context/context.ts'
 import { hasStarted } from '../../context/progress.ts'
-import { assertLaunchable } from '../../context/unknown-settings.ts'
 import { hasMajority, runRecoverHint } from '../../decisions/machines/join-plan.ts'
 import { allResources, missingResources } from '../../decisions/machines/new-resources.ts'
 import type { QuotaUse } from '../../decisions/machines/quota.ts'
@@ -11,6 +10,7 @@ import type { Tags } from '../../decisions/state/tags.ts'
 import { isDown } from '../../phases/nodes/await-nodes.ts'
 import { awaitServer } from '../../platform/nodes/scripts.ts'
 import { throwAll, UserError } from '../../runtime/errors.ts'
+import { assertLaunchable } from '../../settings/unknown-settings.ts'
 import type { Choice } from './choose-machines.ts'
 import { refusalsOf, tryLaunches } from './plan-permissions.ts'
 import { exceededQuotas, planQuotas } from './plan-quotas.ts'
@@ -22,12 +22,15 @@ import { countRules } from './plan-rules.ts'
  * halfway through.
  * @throws UserError with each quota that would be exceeded
  */
-export async function checkQuotas(context: Context, choice: Choice): Promise<void> {
+export async function checkQuotas(context: ResolvedContext, choice: Choice): Promise<void> {
   const exceeded = await findExceededQuotas(context, choice)
   if (exceeded.length) throw quotaError(exceeded)
 }
 
-export async function findExceededQuotas(context: Context, choice: Choice): Promise<readonly QuotaUse[]> {
+export async function findExceededQuotas(
+  context: ResolvedContext,
+  choice: Choice,
+): Promise<readonly QuotaUse[]> {
   const { spec, log } = context
   const plan = { ...choice, spec }
   const [rules, isWhole] = await Promise.all([countRules(context, choice), lacksNothing(context, choice)])
@@ -68,7 +71,7 @@ export function quotaError(exceeded: readonly QuotaUse[], outcome = 'Nothing was
  * refusals are left to the launch itself, as a dry run without the cluster's own security group is no proof.
  * @throws UserError when AWS refuses this account a launch
  */
-export async function checkLaunches(context: Context, choice: Choice, tags: Tags): Promise<void> {
+export async function checkLaunches(context: ResolvedContext, choice: Choice, tags: Tags): Promise<void> {
   if (!choice.launches.length) return
   assertLaunchable(context)
   // Policies may allow only launches with the cluster's tags.

@@ -1,16 +1,16 @@
-import type { Context } from '../../context/context.ts'
-import { parseSettings } from '../../decisions/settings/kept-settings.ts'
+import type { ResolvedContext } from '../../context/context.ts'
 import { allNodes, type ClusterNodes } from '../../decisions/state/nodes.ts'
 import { UserError } from '../../runtime/errors.ts'
 import { listNodes } from '../../runtime/name-ranges.ts'
 import { thisStep } from '../../runtime/next-step.ts'
+import { parseSettings } from '../../settings/stored/kept-settings.ts'
 
 /**
  * No role of ours may change a machine's groups, because the same permission could attach any group of the account.
  * @throws UserError while a machine has a group that this run removes from `security-group-ids`
  */
-export function assertGroupsDetached({ spec, aws, changes }: Context, nodes: ClusterNodes): void {
-  const before = [parseSettings(changes?.stored ?? '{}')['security-group-ids'] ?? []].flat()
+export function assertGroupsDetached({ spec, aws, changes }: ResolvedContext, nodes: ClusterNodes): void {
+  const before = [parseSettings(changes.stored ?? '{}')['security-group-ids'] ?? []].flat()
   const isRemoved = (id: string) => before.includes(id) && !spec.securityGroupIds.includes(id)
   const affected = allNodes(nodes).filter(({ securityGroups = [] }) => securityGroups.some(isRemoved))
   if (!affected.length) return

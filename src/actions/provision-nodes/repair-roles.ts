@@ -2,11 +2,9 @@ import { findCreator } from '../../context/assert-owner.ts'
 import type { Context } from '../../context/context.ts'
 import { needingOnlyEc2 } from '../../context/needing-only-ec2.ts'
 import { clusterPlace } from '../../context/open-context.ts'
-import { ownership } from '../../context/ownership.ts'
+import { readOwnership } from '../../context/ownership.ts'
 import { launchFailure } from '../../decisions/failures/launch-failure.ts'
 import { nodePolicy } from '../../decisions/permissions/node-policy.ts'
-import { parseSettings } from '../../decisions/settings/kept-settings.ts'
-import { specOf } from '../../decisions/settings/spec.ts'
 import { roleNames } from '../../decisions/state/names.ts'
 import type { Role } from '../../decisions/state/nodes.ts'
 import { clusterTags } from '../../decisions/state/tags.ts'
@@ -25,6 +23,8 @@ import { skipOutages, warnIfSkipped } from '../../platform/aws/skip-outages.ts'
 import { surveyCluster } from '../../platform/aws/survey.ts'
 import { messageOf, UserError } from '../../runtime/errors.ts'
 import { step, thisStep } from '../../runtime/next-step.ts'
+import { parseSettings } from '../../settings/stored/kept-settings.ts'
+import { specOf } from '../../settings/table/spec.ts'
 
 /** A role of the cluster that its machines can't use: it, its policy or its instance profile was deleted. */
 interface BrokenRole {
@@ -92,7 +92,10 @@ export async function repairRoles(context: Context): Promise<void> {
   const spec =
     text === undefined ? given : specOf({ ...parseSettings(text), 'cluster-name': given.clusterName })
   // On the user's own machines, the deleted role is what named the owner.
-  const owner = { ...(await ownership(context, view)), ...(await findCreator(aws, given.clusterName)) }
+  const owner = {
+    ...(await readOwnership(context, { view })),
+    ...(await findCreator(aws, given.clusterName)),
+  }
   const common = {
     ...place,
     tags: clusterTags({ ...owner, expiresAt: view.expiresAt || owner.expiresAt }),

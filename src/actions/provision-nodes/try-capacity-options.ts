@@ -1,7 +1,6 @@
 import type { Context } from '../../context/context.ts'
 import { accountHint } from '../../decisions/failures/account-refusals.ts'
 import { launchFailure } from '../../decisions/failures/launch-failure.ts'
-import type { PlannedLaunch } from '../../decisions/machines/launch-plan.ts'
 import {
   addLoad,
   type CapacityOption,
@@ -9,7 +8,8 @@ import {
   isRuledOut,
   type Load,
   rankOptions,
-} from '../../decisions/settings/capacity-options.ts'
+} from '../../decisions/machines/capacity-options.ts'
+import type { PlannedLaunch } from '../../decisions/machines/launch-plan.ts'
 import { names } from '../../decisions/state/names.ts'
 import { awsCode } from '../../platform/aws/errors.ts'
 import { errorHint } from '../../platform/aws/explain-error.ts'

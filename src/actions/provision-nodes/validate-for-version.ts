@@ -9,15 +9,15 @@ import { installsGatewayApi } from '../../decisions/rke2/ingress-controllers.ts'
 import { removedArguments } from '../../decisions/rke2/removed-arguments.ts'
 import { unknownRelease } from '../../decisions/rke2/rke2-releases.ts'
 import { mergeSettings, serverInput, tooNewSettings } from '../../decisions/rke2/rke2-settings.ts'
-import { CHART_KEYS, releaseFaults } from '../../decisions/settings/rke2-faults.ts'
-import type { ClusterSpec } from '../../decisions/settings/spec.ts'
-import { findUnknownKeys, unknownKeysWarning } from '../../decisions/settings/unknown-keys.ts'
 import { clusterTags } from '../../decisions/state/tags.ts'
 import { userTags } from '../../decisions/state/user-tags.ts'
 import { excessBytes } from '../../platform/nodes/script.ts'
 import { startFirstServer } from '../../platform/nodes/scripts.ts'
 import { UserError } from '../../runtime/errors.ts'
 import { creatingStep } from '../../runtime/next-step.ts'
+import type { ClusterSpec } from '../../settings/table/spec.ts'
+import { CHART_KEYS, releaseFaults } from '../../settings/validate/rke2-faults.ts'
+import { findUnknownKeys, unknownKeysWarning } from '../../settings/validate/unknown-keys.ts'
 
 const rke2Files = (spec: ClusterSpec) => ({
   'rke2-config': spec.rke2Config,

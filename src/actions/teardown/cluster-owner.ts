@@ -1,4 +1,4 @@
-import type { ClusterRef, Context } from '../../context/context.ts'
+import type { ClusterRef, Context, ResolvedContext } from '../../context/context.ts'
 import type { ClusterView } from '../../decisions/state/cluster-view.ts'
 import { isSameRun } from '../../decisions/state/lease.ts'
 import { names } from '../../decisions/state/names.ts'
@@ -20,16 +20,19 @@ const isRun = (id: string, run: RunIdentity): boolean =>
  * cluster keeps its repository, and all other resources keep the tags of the first run. The token also says whether the cluster worked before, for a cleanup job after a killed one.
  * @returns the tags for a token that does not exist yet
  */
-export async function takeOver({ aws, run, spec, changes }: Context, owner: Ownership): Promise<Tags> {
-  const isNew = (changes?.progress ?? 'new') === 'new'
+export async function takeOver(
+  { aws, run, spec, changes }: ResolvedContext,
+  owner: Ownership,
+): Promise<Tags> {
+  const isNew = changes.progress === 'new'
   const ownTags = { [tagKeys.run]: run.id, [tagKeys.repository]: runRepository(owner) ?? run.repository }
   const tags = { ...ownTags, [tagKeys.startedBy]: isNew ? run.id : NOBODY }
   // This job may complete what another one has failed at.
-  const hasFailed = changes?.view.token?.[tagKeys.failedIn] !== undefined
+  const hasFailed = changes.view.token?.[tagKeys.failedIn] !== undefined
   if (!isNew || owner.run !== run.id || hasFailed)
     await tagParameter(aws.ssm, names.token(spec.clusterName), {
       // While it is unknown whether the cluster has worked, this run doesn't claim to have started it.
-      ...(changes?.mayHaveRun ? ownTags : tags),
+      ...(changes.mayHaveRun ? ownTags : tags),
       ...(hasFailed && { [tagKeys.failedIn]: NOBODY }),
     })
   return tags

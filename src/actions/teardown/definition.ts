@@ -1,10 +1,10 @@
-import { inputs, inputsFor } from '../../decisions/settings/inputs.ts'
-import { jobStatusInput } from '../../decisions/settings/lifetime.ts'
 import { flag } from '../../decisions/values/values.ts'
 import { describeUnknown } from '../../entry/cli/kept-cluster.ts'
 import { defineOperation } from '../../entry/define-operation.ts'
 import { confirmInput, dryRunInput, inputsOf } from '../../entry/inputs-of.ts'
 import { doubtfulOutput, failureOutput } from '../../entry/outputs.ts'
+import { inputs, inputsFor } from '../../settings/table/inputs.ts'
+import { jobStatusInput } from '../../settings/table/lifetime.ts'
 
 export const teardown = defineOperation({
   id: 'teardown',

@@ -1,6 +1,5 @@
 import { needingOnlyEc2 } from '../../context/needing-only-ec2.ts'
 import { type ContextIo, openContext } from '../../context/open-context.ts'
-import type { Settings } from '../../decisions/settings/settings.ts'
 import { allNodes } from '../../decisions/state/nodes.ts'
 import { assertSameCluster } from '../../phases/assert-same-cluster.ts'
 import { findOwnMachines } from '../../platform/aws/hybrid-nodes.ts'
@@ -8,6 +7,7 @@ import { surveyCluster } from '../../platform/aws/survey.ts'
 import { firstLineOf } from '../../runtime/errors.ts'
 import { formatNames } from '../../runtime/name-ranges.ts'
 import { pluralize } from '../../runtime/pluralize.ts'
+import type { Settings } from '../../settings/table/settings.ts'
 import { askCluster } from './ask-cluster.ts'
 
 /** What a person should know before a cluster is deleted, as sentences. */

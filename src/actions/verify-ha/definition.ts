@@ -1,8 +1,8 @@
-import { inputs, inputsFor } from '../../decisions/settings/inputs.ts'
 import { defineOperation } from '../../entry/define-operation.ts'
 import { inputsOf } from '../../entry/inputs-of.ts'
 import { failureOutput, reportOutputs } from '../../entry/outputs.ts'
 import { selectionInputs } from '../../platform/machines/selection.ts'
+import { inputs, inputsFor } from '../../settings/table/inputs.ts'
 import { verifyInputs } from './verify-inputs.ts'
 
 export const verifyHa = defineOperation({

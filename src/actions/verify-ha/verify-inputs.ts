@@ -1,6 +1,5 @@
 import { dirname, join } from 'node:path'
 import * as z from 'zod'
-import type { InputError } from '../../decisions/settings/settings.ts'
 import { choice, durationOrNone, list, text } from '../../decisions/values/values.ts'
 import { DRILL_NAMES, NEEDS_PEERS, TAKES_VICTIM } from '../../features/drills/all-drills.ts'
 import {
@@ -11,6 +10,7 @@ import {
 } from '../../features/drills/traffic-inputs.ts'
 import { compact } from '../../runtime/compact.ts'
 import { step } from '../../runtime/next-step.ts'
+import type { InputError } from '../../settings/table/settings.ts'
 import { CHECK_NAMES } from './checks/all-checks.ts'
 import { CONFORMANCE_MODES, CONNECTIVITY_TEST_MODES } from './checks/probes/test-modes.ts'
 import { CONFORMANCE_RUNS } from './checks/test-runs/conformance-modes.ts'

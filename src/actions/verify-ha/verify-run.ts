@@ -1,4 +1,4 @@
-import type { Context } from '../../context/context.ts'
+import type { Context, ResolvedContext } from '../../context/context.ts'
 import { watchHealthChecks } from '../../phases/balancer/health-checks.ts'
 import type { ActionIo } from '../../runtime/define-action.ts'
 import { measureStartup, withStartup } from './measure-startup.ts'
@@ -17,25 +17,30 @@ export type Verification = VerifyInputs & {
   /** Where the start has created the test pods, if it has. */
   readonly testNamespace?: string
   /** Set if the start has left it to the verification to watch the load balancer's health checks, and then to connect the job. */
-  readonly connect?: (context: Context) => Promise<unknown>
+  readonly connect?: (context: ResolvedContext) => Promise<unknown>
+}
+
+/** What has happened before a verification. Times are in milliseconds since the epoch. */
+interface Preceding {
+  /** When the run began. */
+  readonly startedAt: number
+  /** When the cluster was ready, if that was in an earlier step. */
+  readonly readyAt?: number | undefined
+  /** What was measured during a change. */
+  readonly during?: Report | undefined
+  /** Begins the part of the start that runs beside the checks. */
+  readonly endOfStart?: (() => EndOfStart) | undefined
 }
 
 /**
  * The verification that ends an operation: now, or in the background until the end of the job.
- * @param startedAt when the run began, in milliseconds since the epoch
- * @param readyAt when the cluster was ready, if that was in an earlier step
- * @param during what was measured during a change
  * @throws UserError when the verdict is fail
  */
 export async function verifyRun(
   context: Context,
   inputs: Verification,
   io: ActionIo<ReportOutput>,
-  {
-    startedAt,
-    readyAt,
-    during,
-  }: { startedAt: number; readyAt?: number | undefined; during?: Report | undefined },
+  { startedAt, readyAt, during, endOfStart }: Preceding,
 ): Promise<void> {
   const options = { ...verifyOptions(inputs, io), restored: inputs.restored }
   if (inputs['wait-for'] === 'nodes') {
@@ -51,7 +56,7 @@ export async function verifyRun(
     verified,
     { ...options, testNamespace: inputs.testNamespace },
     context.spec,
-    inputs.connect && endStart(verified, inputs.connect),
+    endOfStart?.(),
   )
   const findings = [...report.findings, ...(during?.findings ?? [])]
   const verdict = report.verdict === 'pass' ? verdictOf(findings) : report.verdict
@@ -59,7 +64,10 @@ export async function verifyRun(
   await publishReport(withStartup({ ...report, findings, verdict, ...upgrade }, await startup), io, inputs)
 }
 
-function endStart(context: Context, connect: (context: Context) => Promise<unknown>): EndOfStart {
+export function endStart(
+  context: ResolvedContext,
+  connect: (context: ResolvedContext) => Promise<unknown>,
+): EndOfStart {
   const watched = watchHealthChecks(context)
   const ended = watched.then(() => connect(context))
   // The verification reports the error once its checks have cleaned up.

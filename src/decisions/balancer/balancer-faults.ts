@@ -1,7 +1,7 @@
 import { compact } from '../../runtime/compact.ts'
-import { nodePortOf } from '../settings/exposed-ports.ts'
-import { allSettings, type InputError, type Settings } from '../settings/settings.ts'
-import { chosenMachines } from '../settings/topology.ts'
+import { allSettings, type InputError, type Settings } from '../../settings/table/settings.ts'
+import { chosenMachines } from '../../settings/table/topology.ts'
+import { nodePortOf } from '../../settings/values/exposed-ports.ts'
 import { names } from '../state/names.ts'
 import { contains } from '../values/cidr.ts'
 

@@ -1,5 +1,5 @@
+import type { ClusterSpec } from '../../settings/table/spec.ts'
 import { mergeSettings } from '../rke2/rke2-settings.ts'
-import type { ClusterSpec } from '../settings/spec.ts'
 
 type HealthSettings = Pick<ClusterSpec, 'healthCheck' | 'rke2Config' | 'rke2ServerConfig'>
 

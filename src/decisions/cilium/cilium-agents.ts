@@ -1,7 +1,7 @@
 import * as z from 'zod'
 import { withoutControlCharacters } from '../../runtime/printable-text.ts'
+import type { ClusterSpec } from '../../settings/table/spec.ts'
 import { isTimeout } from '../failures/crash-loop.ts'
-import type { ClusterSpec } from '../settings/spec.ts'
 import type { ClusterNode } from '../state/nodes.ts'
 
 /** Why containerd can't give a new pod Cilium's network. `file` is the CNI config that it uses, or their directory. */

@@ -1,13 +1,13 @@
-import { DEFAULT_GROUP } from '../settings/agent-groups.ts'
+import { DEFAULT_GROUP } from '../../settings/values/agent-groups.ts'
+import { names } from '../state/names.ts'
+import { type ClusterNode, type ClusterNodes, nodePrefixOf, type Role } from '../state/nodes.ts'
 import {
   addLoad,
   type CapacityOption,
   type Load,
   type PoolCapacity,
   rankOptions,
-} from '../settings/capacity-options.ts'
-import { names } from '../state/names.ts'
-import { type ClusterNode, type ClusterNodes, nodePrefixOf, type Role } from '../state/nodes.ts'
+} from './capacity-options.ts'
 import type { ImageDisks } from './disks.ts'
 import type { MachinePool } from './machine-pools.ts'
 

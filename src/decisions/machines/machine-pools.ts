@@ -1,6 +1,6 @@
-import { type AgentGroup, agentGroups } from '../settings/agent-groups.ts'
-import type { Architecture } from '../settings/machine-image.ts'
-import type { ClusterSpec } from '../settings/spec.ts'
+import type { ClusterSpec } from '../../settings/table/spec.ts'
+import { type AgentGroup, agentGroups } from '../../settings/values/agent-groups.ts'
+import type { Architecture } from '../../settings/values/machine-image.ts'
 import type { Role } from '../state/nodes.ts'
 
 /** Machines with the same settings: the servers, or one group of agents. */

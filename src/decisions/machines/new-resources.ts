@@ -1,6 +1,6 @@
 import { distinct } from '../../runtime/distinct.ts'
+import type { ClusterSpec } from '../../settings/table/spec.ts'
 import { BALANCED_PORTS } from '../network/port-matrix.ts'
-import type { ClusterSpec } from '../settings/spec.ts'
 import { gibOf } from './disks.ts'
 import type { PlannedMachines, PlannedResource, ResourceKind } from './plan.ts'
 

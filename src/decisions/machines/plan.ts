@@ -1,5 +1,5 @@
-import { DEFAULT_GROUP } from '../settings/agent-groups.ts'
-import type { ClusterSpec } from '../settings/spec.ts'
+import type { ClusterSpec } from '../../settings/table/spec.ts'
+import { DEFAULT_GROUP } from '../../settings/values/agent-groups.ts'
 import type { ClusterNode, Role } from '../state/nodes.ts'
 import { type Disk, type ImageDisks, machineDisks } from './disks.ts'
 import type { PlannedLaunch, PoolPlan, PoolRequest } from './launch-plan.ts'

@@ -1,4 +1,4 @@
-import type { CapacityType } from '../settings/capacity-options.ts'
+import type { CapacityType } from './capacity-options.ts'
 
 /** A quota of an account, as Service Quotas knows it. */
 export interface QuotaName {

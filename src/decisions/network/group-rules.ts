@@ -1,7 +1,7 @@
 import { distinct } from '../../runtime/distinct.ts'
-import { RUNNER } from '../settings/access.ts'
-import { EXPOSED, exposingRules } from '../settings/exposed-ports.ts'
-import type { ClusterSpec } from '../settings/spec.ts'
+import { RUNNER } from '../../settings/table/access.ts'
+import type { ClusterSpec } from '../../settings/table/spec.ts'
+import { EXPOSED, exposingRules } from '../../settings/values/exposed-ports.ts'
 import { BALANCED_PORTS, INGRESS_RULES, isBalanced } from './port-matrix.ts'
 import { BETWEEN_NODES, rulesBetweenNodes } from './ports-between-nodes.ts'
 import {

@@ -1,8 +1,8 @@
 import { compact } from '../../runtime/compact.ts'
+import type { ClusterSpec } from '../../settings/table/spec.ts'
+import { agentGroups } from '../../settings/values/agent-groups.ts'
 import { at } from '../cilium/cilium-rules.ts'
 import { numbersOf } from '../rke2/rke2-releases.ts'
-import { agentGroups } from '../settings/agent-groups.ts'
-import type { ClusterSpec } from '../settings/spec.ts'
 import { isObject, type YamlObject } from '../values/yaml-object.ts'
 
 // Since v1.34, RKE2 no longer sets the label node-role.kubernetes.io/master.

@@ -1,8 +1,8 @@
+import type { ClusterSpec } from '../../settings/table/spec.ts'
+import { objectsIn } from '../../settings/values/manifests.ts'
 import { at } from '../cilium/cilium-rules.ts'
 import { isOpenBetweenNodes } from '../network/ports-between-nodes.ts'
 import { mergeSettings } from '../rke2/rke2-settings.ts'
-import { objectsIn } from '../settings/manifests.ts'
-import type { ClusterSpec } from '../settings/spec.ts'
 import { isObject } from '../values/yaml-object.ts'
 
 interface PortListener {

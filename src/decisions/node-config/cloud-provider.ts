@@ -1,5 +1,5 @@
 import type { TextFiles } from '../../runtime/text-files.ts'
-import type { ClusterSpec } from '../settings/spec.ts'
+import type { ClusterSpec } from '../../settings/table/spec.ts'
 import { SERVER_TOLERATIONS } from '../values/labels.ts'
 import { writeYaml } from '../values/write-yaml.ts'
 

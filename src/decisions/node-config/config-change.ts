@@ -1,5 +1,5 @@
+import type { ClusterSpec } from '../../settings/table/spec.ts'
 import type { Rke2Settings } from '../rke2/rke2-settings.ts'
-import type { ClusterSpec } from '../settings/spec.ts'
 import { agentConfig, configText, serverConfig } from './rke2-config.ts'
 
 /** A change of the configuration on existing nodes. Other keys stay as they are there, even if somebody has changed them by hand. */

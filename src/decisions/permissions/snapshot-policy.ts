@@ -1,5 +1,5 @@
+import type { ClusterSpec } from '../../settings/table/spec.ts'
 import { mergeSettings } from '../rke2/rke2-settings.ts'
-import type { ClusterSpec } from '../settings/spec.ts'
 import { parseS3Url } from '../values/s3-url.ts'
 import { allow, type IamCondition } from './permission.ts'
 import type { SimulatedRequest } from './simulated-request.ts'

@@ -1,5 +1,5 @@
 import { step } from '../../runtime/next-step.ts'
-import type { KnownSettings } from '../settings/kept-settings.ts'
+import type { KnownSettings } from '../../settings/stored/kept-settings.ts'
 import type { ClusterView } from './cluster-view.ts'
 import { NEVER, neverExpires } from './expiry.ts'
 import { latestTime, timeTag } from './tags.ts'

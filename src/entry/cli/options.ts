@@ -1,7 +1,7 @@
 import * as z from 'zod'
-import { findEntry } from '../../decisions/settings/inputs.ts'
-import type { HelpFields } from '../../decisions/settings/setting.ts'
 import { isOfKind, layersOf } from '../../decisions/values/value-kinds.ts'
+import { findEntry } from '../../settings/table/inputs.ts'
+import type { HelpFields } from '../../settings/table/setting.ts'
 import { terminalDescription } from './terminal-description.ts'
 
 /** An action's input as a command line option. */

@@ -1,7 +1,7 @@
-import { inputsFor } from '../../decisions/settings/inputs.ts'
 import { choice } from '../../decisions/values/values.ts'
 import { defineOperation } from '../../entry/define-operation.ts'
 import { inputsOf } from '../../entry/inputs-of.ts'
+import { inputsFor } from '../../settings/table/inputs.ts'
 
 /** Connects to a cluster that another job or workflow has created. */
 export const kubeconfig = defineOperation({

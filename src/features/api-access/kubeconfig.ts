@@ -1,6 +1,5 @@
 import { assertOwner } from '../../context/assert-owner.ts'
 import { openAccount } from '../../context/open-context.ts'
-import type { Settings } from '../../decisions/settings/settings.ts'
 import { clustersIn } from '../../decisions/state/expiry.ts'
 import { impendingExpiry } from '../../decisions/state/kubeconfig.ts'
 import { didYouMean } from '../../decisions/values/did-you-mean.ts'
@@ -11,6 +10,7 @@ import { findInstances } from '../../platform/aws/instances.ts'
 import type { ActionIo } from '../../runtime/define-action.ts'
 import { UserError } from '../../runtime/errors.ts'
 import { step } from '../../runtime/next-step.ts'
+import type { Settings } from '../../settings/table/settings.ts'
 
 export async function runKubeconfig(
   inputs: Pick<Settings, 'cluster-name' | 'cluster-owner' | 'aws-region' | 'api-access'>,

@@ -1,7 +1,7 @@
-import type { InputError, Settings } from '../../decisions/settings/settings.ts'
-import { chosenMachines } from '../../decisions/settings/topology.ts'
 import { parseS3Url } from '../../decisions/values/s3-url.ts'
 import { compact } from '../../runtime/compact.ts'
+import type { InputError, Settings } from '../../settings/table/settings.ts'
+import { chosenMachines } from '../../settings/table/topology.ts'
 
 const NEEDS = {
   'backup-every': 'backup-to',

@@ -1,15 +1,15 @@
 import { randomBytes } from 'node:crypto'
 import { posix } from 'node:path'
-import type { Context } from '../../context/context.ts'
+import type { Context, OpenedContext } from '../../context/context.ts'
 import { NotListedError, retryUntilVisible } from '../../context/retry-until-visible.ts'
 import { askServers } from '../../context/running-versions.ts'
-import { hiddenSetupKey } from '../../context/setup-defaults.ts'
 import { BACKUP_KEY } from '../../decisions/state/names.ts'
 import { awsClients } from '../../platform/aws/clients.ts'
 import { ignoreErrors } from '../../platform/aws/errors.ts'
 import { findSetup, findSetupKey } from '../../platform/aws/find-setup.ts'
 import { ensureSecret, listParameters, readSecret } from '../../platform/aws/parameters.ts'
 import { findRecords } from '../../platform/nodes/repair-scripts.ts'
+import { hiddenSetupKey } from '../../settings/observe/setup-defaults.ts'
 import type { BackupRecord } from './backup-record.ts'
 import type { BackupSecrets } from './backup-secrets.ts'
 import { unsealSecrets } from './seal-secrets.ts'
@@ -70,7 +70,7 @@ const DENIED = ['AccessDenied', 'AccessDeniedException']
 
 /** The secrets of a backup; undefined without their key. A copy of the key in this region comes first: the original's region may be down. */
 export async function unsealRecord(
-  context: Context,
+  context: OpenedContext,
   { region, sealed }: BackupRecord,
 ): Promise<BackupSecrets | undefined> {
   const open = async ({ ssm }: Context['aws']) =>

@@ -1,9 +1,10 @@
 import * as z from 'zod'
-import { NEW_CLUSTER, type Setting } from '../../decisions/settings/setting.ts'
 import { s3UrlFault } from '../../decisions/values/s3-url.ts'
 import { checked, count, duration, durationOrNone, flag } from '../../decisions/values/values.ts'
+import { NEW_CLUSTER, OF_THE_ORIGIN, OF_THE_SITE, type Setting } from '../../settings/table/setting.ts'
 
 export const MOST_BACKUPS = 1000
+const USUAL_BACKUPS = 14
 
 /** Backups of a cluster, and a new cluster from one. */
 export const backupSettings = {
@@ -12,6 +13,9 @@ export const backupSettings = {
     description:
       'Where to store backups: s3://BUCKET/FOLDER. Each cluster gets a subfolder. The cluster remembers it.',
     onChange: 'applied',
+    unset: 'none',
+    inRestore: OF_THE_SITE,
+    inCopy: 'backups',
     actions: ['backup'],
     valueName: 'S3-URL',
     steps: ['install-cilium'],
@@ -23,13 +27,21 @@ export const backupSettings = {
     description:
       'Backup interval, such as 6h, or 1d for midnight UTC. 0s ends scheduled backups. Requires `backup-to`.',
     onChange: 'applied',
+    unset: 'its-default',
+    inRestore: OF_THE_SITE,
+    inCopy: 'backups',
     actions: ['backup'],
     steps: ['install-cilium'],
   },
   'backup-keep': {
-    schema: count(1, MOST_BACKUPS, 'backups').prefault('14'),
+    schema: count(1, MOST_BACKUPS, 'backups').prefault(String(USUAL_BACKUPS)),
     description: 'Number of backups to keep in S3. Older ones are deleted once a new backup is verified.',
     onChange: 'applied',
+    unset: 'its-default',
+    inRestore: ({ isIsolated, lost }, keep) =>
+      // A lower number would delete backups, and the user may have raised it since the snapshot.
+      !isIsolated && Number(keep) > Number(lost['backup-keep'] ?? USUAL_BACKUPS),
+    inCopy: 'backups',
     actions: ['backup'],
     steps: ['install-cilium'],
   },
@@ -38,6 +50,8 @@ export const backupSettings = {
     description:
       'Create the cluster from an etcd snapshot: a file, s3://BUCKET/KEY, or an S3 folder with one cluster’s snapshots, of which the newest is used.',
     onChange: NEW_CLUSTER,
+    inRestore: OF_THE_ORIGIN,
+    inCopy: 'backups',
     actions: [],
     valueName: 'FILE|S3-URL',
   },
@@ -46,6 +60,7 @@ export const backupSettings = {
     description:
       'File with the original cluster’s token (/var/lib/rancher/rke2/server/token). rke2-action’s own backups need it only if their key is missing from Parameter Store.',
     onChange: 'not-kept',
+    inCopy: 'backups',
     actions: [],
   },
   'restore-max-age': {
@@ -53,6 +68,7 @@ export const backupSettings = {
     description:
       'Refuse to restore a snapshot older than this, so that a nightly test notices when backups stop.',
     onChange: 'not-kept',
+    inCopy: 'backups',
     actions: [],
   },
   isolate: {
@@ -60,6 +76,8 @@ export const backupSettings = {
     description:
       'Restore without agents, into a VPC with no outbound access. With `false`, workloads start with the original cluster’s credentials. Default: `true`.',
     onChange: { ...NEW_CLUSTER, implied: (stored) => stored['restore-from'] !== undefined },
+    inRestore: OF_THE_ORIGIN,
+    inCopy: 'backups',
     actions: [],
   },
 } as const satisfies Record<string, Setting>

@@ -1,5 +1,4 @@
-import type { Context } from '../../context/context.ts'
-import { storeSettings } from '../../context/resolve-settings.ts'
+import type { Context, ResolvedContext } from '../../context/context.ts'
 import type { Operation, Plan } from '../../operations/operation.ts'
 import type { ActionIo } from '../../runtime/define-action.ts'
 import { UserError } from '../../runtime/errors.ts'
@@ -7,6 +6,7 @@ import { OUTCOME } from '../../runtime/events.ts'
 import type { Parsed } from '../../runtime/inputs.ts'
 import { plain } from '../../runtime/markdown-table.ts'
 import { settingOf, step } from '../../runtime/next-step.ts'
+import { storeSettings } from '../../settings/store-settings.ts'
 import { assertBucketExists, reportSchedule, warnAboutLostKey } from './configure-backups.ts'
 import { inheritBackupKeep } from './inherit-keep.ts'
 import { takeBackup } from './take-backup.ts'
@@ -18,10 +18,8 @@ const NO_VOLUMES = 'the backup has the Kubernetes objects, but not the contents 
 /** Takes a backup now. The cluster remembers the destination and the schedule. */
 export const backup: Operation<BackupInputs, Plan, 'backup' | 'objects'> = {
   name: 'backup',
+  intent: 'use',
   tolerates: ['removal', 'drill', 'settings'],
-  reportsCluster: false,
-  sharesCluster: true,
-  keepsRoles: true,
   prepare: inheritBackupKeep,
   async plan(context, inputs) {
     assertOneDestination(context, inputs['on-server'])
@@ -47,7 +45,7 @@ function assertOneDestination({ spec: { backupTo, clusterName } }: Context, onSe
     })
 }
 
-async function backUp(context: Context, io: ActionIo<'backup' | 'objects'>): Promise<void> {
+async function backUp(context: ResolvedContext, io: ActionIo<'backup' | 'objects'>): Promise<void> {
   const { log, spec } = context
   await warnAboutLostKey(context)
   const { place, objects, server, result } = await takeBackup(context)

@@ -1,5 +1,5 @@
 import { ensurePolicies } from '../../actions/provision-nodes/ensure-policies.ts'
-import type { Context } from '../../context/context.ts'
+import type { Context, ResolvedContext } from '../../context/context.ts'
 import { permitBackups } from '../../context/destroy.ts'
 import { backupFolder } from '../../decisions/permissions/snapshot-policy.ts'
 import { NEVER } from '../../decisions/state/expiry.ts'
@@ -26,8 +26,8 @@ export async function assertBucketExists(context: Context): Promise<void> {
 }
 
 /** Warns if the backups so far can't be restored any more. Call it before the servers get the current key. @returns whether that is so */
-export async function warnAboutLostKey(context: Context): Promise<boolean> {
-  if (context.changes?.progress !== 'started' || !(await isKeyLost(context))) return false
+export async function warnAboutLostKey(context: ResolvedContext): Promise<boolean> {
+  if (context.changes.progress !== 'started' || !(await isKeyLost(context))) return false
   context.log.warning(`${LOST_KEY}. ${RESCUE} A new backup follows`)
   return true
 }
@@ -43,7 +43,7 @@ export function reportSchedule(context: Context): void {
 }
 
 /** Gives the servers all that a backup needs, and starts their schedule. @returns the servers that were configured, at least one */
-export async function configureBackups(context: Context): Promise<ClusterNode[]> {
+export async function configureBackups(context: ResolvedContext): Promise<ClusterNode[]> {
   const { spec, runner, log } = context
   const { servers } = await context.nodes()
   const running = servers.filter(({ state }) => state === 'running')
@@ -71,7 +71,7 @@ export async function configureBackups(context: Context): Promise<ClusterNode[]>
   return ready
 }
 
-async function sealCluster(context: Context) {
+async function sealCluster(context: ResolvedContext) {
   const { aws, clock, spec, log, changes } = context
   const { clusterName: cluster, registries } = spec
   const [key, token] = await Promise.all([ensureKey(context), readSecret(aws.ssm, names.token(cluster))])
@@ -83,7 +83,7 @@ async function sealCluster(context: Context) {
   log.secret(key)
   log.secret(token)
   const isProtected = (await context.nodes()).servers.some(({ expiresAt }) => expiresAt === NEVER)
-  const sealed = sealSecrets(key, { token, registries, settings: changes?.after ?? '{}', isProtected })
+  const sealed = sealSecrets(key, { token, registries, settings: changes.after, isProtected })
   // For a server that misses this change, and reads it in the next backup.
   const change = { keep: spec.backupKeep, configuredAt: clock.now() }
   return {

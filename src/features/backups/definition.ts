@@ -1,7 +1,7 @@
-import { inputsFor } from '../../decisions/settings/inputs.ts'
 import { flag } from '../../decisions/values/values.ts'
 import { defineOperation, endJob, runInFrame } from '../../entry/define-operation.ts'
 import { inputsOf } from '../../entry/inputs-of.ts'
+import { inputsFor } from '../../settings/table/inputs.ts'
 
 /** Backs up a running cluster. */
 export const backup = defineOperation({

@@ -1,8 +1,6 @@
 import { text } from 'node:stream/consumers'
-import type { Context } from '../../context/context.ts'
-import type { Requested } from '../../context/read-spec.ts'
+import type { OpenedContext } from '../../context/context.ts'
 import { backupFolder } from '../../decisions/permissions/snapshot-policy.ts'
-import { parseSettings } from '../../decisions/settings/kept-settings.ts'
 import { names } from '../../decisions/state/names.ts'
 import { type S3Location, s3Url } from '../../decisions/values/s3-url.ts'
 import { readSecret } from '../../platform/aws/parameters.ts'
@@ -10,6 +8,9 @@ import { getObject, listObjects } from '../../platform/aws/s3.ts'
 import { readSettings } from '../../platform/aws/settings.ts'
 import { settingOf } from '../../runtime/next-step.ts'
 import { parseJson } from '../../runtime/parse-json.ts'
+import type { Requested } from '../../settings/resolve/request.ts'
+import { parseSettings } from '../../settings/stored/kept-settings.ts'
+import type { Settings } from '../../settings/table/settings.ts'
 import { unsealRecord } from './backup-key.ts'
 import { backupRecord, newestOfEachCluster, recordOf } from './backup-record.ts'
 import { MOST_BACKUPS } from './backup-settings.ts'
@@ -17,16 +18,12 @@ import { MOST_BACKUPS } from './backup-settings.ts'
 /**
  * A restored cluster and a copy have the CA of their original, so their servers prune its backups as their own. When such a cluster first gets
  * `backup-to`, and the user gives no `backup-keep`, this adds the number of the original's newest backup in that folder.
- * @param given what the user has set, without what a restore has added
  * @throws UserError if the folder can't be listed
  */
-export async function inheritBackupKeep(
-  context: Context,
-  requested: Requested,
-  given = requested.chosen,
-): Promise<Requested> {
+export async function inheritBackupKeep(context: OpenedContext, requested: Requested): Promise<Requested> {
   const { aws, log, spec } = context
-  const folder = backupFolder(spec.backupTo, spec.clusterName)
+  const given: Partial<Settings> = requested.chosen
+  const folder = backupFolder(given['backup-to'], spec.clusterName)
   if (!folder || 'backup-keep' in given) return requested
   const stored = parseSettings((await readSettings(aws.ssm, spec.clusterName)) ?? '{}')
   if (stored['backup-to'] || !(requested.restore || stored['restore-from'] || stored['from']))
@@ -35,20 +32,16 @@ export async function inheritBackupKeep(
   const newest = await readNewestSecrets(context, folder)
   const own = newest.find((secrets) => secrets && secrets.token === token)
   const keep = own && parseSettings(own.settings)['backup-keep']
-  const withKeep = (value: unknown) => ({
-    ...requested,
-    chosen: { ...requested.chosen, 'backup-keep': value },
-  })
-  if (keep) return withKeep(keep)
+  if (keep) return { ...requested, backupKeep: Number(keep) }
   if (!newest.includes(undefined)) return requested
   log.warning(
     `${s3Url(folder)} has backups whose settings can’t be read, so it is unknown how many you keep. The last ${MOST_BACKUPS} are kept until you set another number, such as ${settingOf('backup-keep', 14)}`,
   )
-  return withKeep(MOST_BACKUPS)
+  return { ...requested, backupKeep: MOST_BACKUPS }
 }
 
 /** The secrets in the newest backup of each cluster that has used a folder, the newest first; undefined for one that can't be read. */
-async function readNewestSecrets(context: Context, { bucket, key }: S3Location) {
+async function readNewestSecrets(context: OpenedContext, { bucket, key }: S3Location) {
   const { files } = await listObjects(context, { bucket, key: `${key}/` })
   const read = async (snapshot: string) => {
     const json = await getObject(context, { bucket, key: recordOf(snapshot) }, text)

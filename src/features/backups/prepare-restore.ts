@@ -1,11 +1,7 @@
 import { resolve } from 'node:path'
-import type { Context } from '../../context/context.ts'
+import type { OpenedContext } from '../../context/context.ts'
 import { runPhase } from '../../context/phase.ts'
 import { readProgress } from '../../context/progress.ts'
-import type { Requested } from '../../context/read-spec.ts'
-import { parseSettings } from '../../decisions/settings/kept-settings.ts'
-import { type Settings, settingsError } from '../../decisions/settings/settings.ts'
-import { isIsolated } from '../../decisions/settings/spec.ts'
 import { BACKUP_KEY, names } from '../../decisions/state/names.ts'
 import { formatAge } from '../../decisions/values/format-age.ts'
 import { parseS3Url } from '../../decisions/values/s3-url.ts'
@@ -14,22 +10,25 @@ import { readSettings } from '../../platform/aws/settings.ts'
 import { UserError } from '../../runtime/errors.ts'
 import { settingOf } from '../../runtime/next-step.ts'
 import { readTextFile } from '../../runtime/read-text-file.ts'
+import type { Requested } from '../../settings/resolve/request.ts'
+import type { RestoredFrom } from '../../settings/resolve/restored-settings.ts'
+import { parseSettings } from '../../settings/stored/kept-settings.ts'
+import { type Settings, settingsError } from '../../settings/table/settings.ts'
 import { backupFaults } from './backup-faults.ts'
 import { unsealRecord } from './backup-key.ts'
 import { countObjects } from './backup-record.ts'
 import type { BackupSecrets } from './backup-secrets.ts'
 import { cannotRestore, readSnapshot } from './read-snapshot.ts'
 import { type BackupSnapshot, restoreFaults } from './restore-faults.ts'
-import { restoredSettings } from './restored-settings.ts'
 
 /**
- * With `restore-from`, checks the snapshot and adds its settings to the request. An interrupted restore continues with the snapshot that it began with.
+ * With `restore-from`, checks the snapshot and adds what it says about its cluster to the request. An interrupted restore continues with the snapshot that it began with.
  * @throws UserError before anything is created, if it can't be restored, or the cluster exists with other data
  */
-export async function prepareRestore(given: Context, requested: Requested): Promise<Requested> {
-  const source = given.spec.restoreFrom
+export async function prepareRestore(given: OpenedContext, requested: Requested): Promise<Requested> {
+  const { 'restore-from': source }: Partial<Settings> = requested.chosen
   if (source === undefined) return requested
-  const { place, isolate, isComplete, ...earlier } = await findEarlier(given, source)
+  const { place, isolate, isComplete } = await findEarlier(given, source, requested.chosen)
   const chosen: Partial<Settings> = {
     ...(place && { isolate }),
     ...requested.chosen,
@@ -39,36 +38,33 @@ export async function prepareRestore(given: Context, requested: Requested): Prom
   const conflicts = backupFaults(chosen)
   if (conflicts.length) throw settingsError(conflicts)
 
-  return {
-    ...requested,
-    ...(await runPhase('restore', given, (own) => checkSnapshot(own, place ?? source, chosen, earlier))),
-  }
+  const restore = await runPhase('restore', given, (own) => checkSnapshot(own, place ?? source, chosen))
+  return { ...requested, chosen, restore }
 }
 
-async function checkSnapshot(
-  own: Context,
-  source: string,
-  chosen: Partial<Settings>,
-  earlier: { lost: Partial<Settings>; hasRun: boolean },
-) {
+async function checkSnapshot(own: OpenedContext, source: string, chosen: Partial<Settings>) {
   const startedAt = own.clock.now()
   const snapshot = await readSnapshot(own, source)
-  const { token, ...original } = await findSecrets(own, snapshot)
+  const { token, settings, registries, isProtected = false } = await findSecrets(own, snapshot)
   own.log.secret(token)
   const faults = restoreFaults(snapshot, token, chosen, { now: startedAt, maxAge: own.spec.restoreMaxAge })
   if (faults.length) throw cannotRestore(snapshot.place, faults)
-  const { kinds, rke2Version } = snapshot.content
+  const { kinds, ranges, rke2Version } = snapshot.content
   own.log.info(
     `the snapshot is intact and the token matches: ${countObjects(kinds)} objects, RKE2 ${rke2Version}, ${formatAge((startedAt - snapshot.takenAt) / 1000)} old`,
   )
-  return {
-    chosen: restoredSettings(snapshot, original, chosen, { name: own.spec.clusterName, ...earlier }),
-    restore: { snapshot, token, startedAt },
+  const original: RestoredFrom = {
+    place: snapshot.place,
+    cluster: snapshot.record?.cluster,
+    settings: { ...parseSettings(settings), registries },
+    isProtected,
+    fixed: { ...ranges, 'rke2-version': rke2Version },
   }
+  return { snapshot, token, startedAt, original }
 }
 
 /** What an earlier run has restored under this name, or has begun to. */
-async function findEarlier(context: Context, source: string) {
+async function findEarlier(context: OpenedContext, source: string, chosen: Partial<Settings>) {
   const { aws, spec } = context
   const cluster = spec.clusterName
   const [stored, token, progress, { servers }] = await Promise.all([
@@ -78,7 +74,7 @@ async function findEarlier(context: Context, source: string) {
     context.nodes(),
   ])
   const kept: Partial<Settings> = parseSettings(stored ?? '{}')
-  if (!servers.length && progress !== 'new' && isIsolated(spec) && !kept.isolate) {
+  if (!servers.length && progress !== 'new' && chosen.isolate !== false && !kept.isolate) {
     const message = `restore-from: ${cluster} has lost its servers, but its other resources still exist`
     throw new UserError(message, {
       code: 'cluster-lost',
@@ -97,10 +93,13 @@ async function findEarlier(context: Context, source: string) {
       `restore-from: ${cluster} already exists${place ? `, restored from ${place}` : ''}, and a restore can only create a new cluster`,
       { code: 'cluster-exists', hint: 'Choose another cluster-name. Nothing was changed.' },
     )
-  return { place, isolate: kept.isolate, isComplete, lost: kept, hasRun: progress !== 'new' }
+  return { place, isolate: kept.isolate, isComplete }
 }
 
-async function findSecrets(context: Context, { place, record }: BackupSnapshot): Promise<BackupSecrets> {
+async function findSecrets(
+  context: OpenedContext,
+  { place, record }: BackupSnapshot,
+): Promise<BackupSecrets> {
   const file = context.spec.restoreTokenFile
   const own = record && (await unsealRecord(context, record))
   if (file) return { settings: '{}', registries: '', ...own, token: readToken(file) }

@@ -1,16 +1,16 @@
-import type { Context } from '../../context/context.ts'
+import type { OpenedContext } from '../../context/context.ts'
 import { askServers } from '../../context/running-versions.ts'
-import { parseStored, type StoredSettings } from '../../decisions/settings/kept-settings.ts'
 import { BACKUP_KEY, names } from '../../decisions/state/names.ts'
 import { type ClusterNodes, wantedOf } from '../../decisions/state/nodes.ts'
 import { ignoreErrors } from '../../platform/aws/errors.ts'
 import { readSecret } from '../../platform/aws/parameters.ts'
 import { findRecords } from '../../platform/nodes/repair-scripts.ts'
+import { parseStored, type StoredSettings } from '../../settings/stored/kept-settings.ts'
 import { unsealSecrets } from './seal-secrets.ts'
 
 /** The settings and registries that the servers put into backups; undefined if they take none, or the role may not read the key of backups. */
 export async function readSettingsBack(
-  context: Context,
+  context: OpenedContext,
   nodes: ClusterNodes,
 ): Promise<{ stored: StoredSettings; registries: string } | undefined> {
   const { aws, log, spec } = context

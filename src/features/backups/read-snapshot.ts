@@ -2,7 +2,7 @@ import { open, stat } from 'node:fs/promises'
 import { resolve } from 'node:path'
 import type { Readable } from 'node:stream'
 import { text } from 'node:stream/consumers'
-import type { Context } from '../../context/context.ts'
+import type { OpenedContext } from '../../context/context.ts'
 import { parseS3Url, type S3Location, s3Url } from '../../decisions/values/s3-url.ts'
 import { getObject, listObjects, type StoredFile } from '../../platform/aws/s3.ts'
 import { messageOf, UserError } from '../../runtime/errors.ts'
@@ -30,7 +30,7 @@ export const cannotRestore = (place: string, faults: readonly string[], hint = '
   })
 
 /** Finds the snapshot that `restore-from` means, and reads all of it. @throws UserError if there is none, or it is damaged */
-export async function readSnapshot(context: Context, source: string): Promise<BackupSnapshot> {
+export async function readSnapshot(context: OpenedContext, source: string): Promise<BackupSnapshot> {
   const location = parseS3Url(source)
   const found = await (location ? findInS3(context, location) : findFile(resolve(source)))
   const place = found.key
@@ -51,7 +51,7 @@ export async function readSnapshot(context: Context, source: string): Promise<Ba
 }
 
 async function read<T>(
-  context: Context,
+  context: OpenedContext,
   place: string,
   consume: (stream: Readable) => Promise<T>,
 ): Promise<T> {
@@ -82,7 +82,7 @@ async function findFile(path: string): Promise<FoundSnapshot> {
   return { key: path, modifiedAt: file.mtimeMs, bytes: file.size, hasRecord: record !== undefined }
 }
 
-async function findInS3(context: Context, location: S3Location): Promise<FoundSnapshot> {
+async function findInS3(context: OpenedContext, location: S3Location): Promise<FoundSnapshot> {
   const { bucket, key } = location
   const beside = await listObjects(context, { bucket, key: key.replace(/\.db$/, '') })
   const named = beside.files.find((file) => file.key === key)

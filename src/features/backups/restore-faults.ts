@@ -1,8 +1,9 @@
-import type { Settings } from '../../decisions/settings/settings.ts'
 import { cidrFault } from '../../decisions/values/cidr.ts'
 import { formatAge } from '../../decisions/values/format-age.ts'
 import { excludes } from '../../decisions/values/version.ts'
 import { compact } from '../../runtime/compact.ts'
+import type { RestoredFrom } from '../../settings/resolve/restored-settings.ts'
+import type { Settings } from '../../settings/table/settings.ts'
 import type { BackupRecord } from './backup-record.ts'
 import { readAgentToken, readAuthorities } from './backup-secrets.ts'
 import type { SnapshotContent } from './snapshot-content.ts'
@@ -92,6 +93,7 @@ function settingFaults(
 /** A checked snapshot that is still to be restored. */
 export interface Restore {
   readonly snapshot: BackupSnapshot
+  readonly original: RestoredFrom
   readonly token: string
   /** Milliseconds since the epoch. */
   readonly startedAt: number

@@ -1,12 +1,11 @@
 import { createReadStream } from 'node:fs'
 import { publishFirst, startFirst } from '../../actions/bootstrap-first-server/bootstrap-first-server.ts'
-import type { Context } from '../../context/context.ts'
+import type { Context, ResolvedContext } from '../../context/context.ts'
 import { permitRestore } from '../../context/destroy.ts'
 import { ownerTags } from '../../context/ownership.ts'
 import type { Phase } from '../../context/phase.ts'
 import { NotListedError, retryUntilVisible } from '../../context/retry-until-visible.ts'
 import { warnAboutSharedToken, writeTokens } from '../../context/token-secret.ts'
-import { isIsolated } from '../../decisions/settings/spec.ts'
 import { names } from '../../decisions/state/names.ts'
 import type { ClusterNode } from '../../decisions/state/nodes.ts'
 import { parseS3Url, type S3Location } from '../../decisions/values/s3-url.ts'
@@ -30,6 +29,7 @@ import { runTogether } from '../../platform/nodes/run-together.ts'
 import { nodesAre } from '../../runtime/events.ts'
 import { thisStep } from '../../runtime/next-step.ts'
 import { waitFor } from '../../runtime/wait-for.ts'
+import { isIsolated } from '../../settings/table/spec.ts'
 import { sendStream } from '../api-access/send-stream.ts'
 import { readAgentToken } from './backup-secrets.ts'
 import type { BackupSnapshot, Restore } from './restore-faults.ts'
@@ -56,12 +56,15 @@ export const restoreFirstServer = ({ snapshot, token, startedAt }: Restore): Pha
     answersOf(await runner.run(adoptRestored(first.name, snapshot, startedAt), [first]))
     await awaitJoined(context, first)
     log.info(`${first.name}: API ready, with the data of the snapshot`, nodesAre('joined', [first]))
-    if (context.changes?.progress !== 'new') await redirectAgents(context, first, { isRestored: true })
+    if (context.changes.progress !== 'new') await redirectAgents(context, first, { isRestored: true })
     await publishFirst(context, first)
   },
 })
 
-async function adoptTokens(context: Context, { snapshot, token }: Omit<Restore, 'startedAt'>): Promise<void> {
+async function adoptTokens(
+  context: ResolvedContext,
+  { snapshot, token }: Pick<Restore, 'snapshot' | 'token'>,
+): Promise<void> {
   const { clusterName: cluster } = context.spec
   const agentToken = readAgentToken(snapshot.content.bootstrap, token)
   const parameters = [names.token(cluster), names.agentToken(cluster)] as const
@@ -69,7 +72,7 @@ async function adoptTokens(context: Context, { snapshot, token }: Omit<Restore, 
   if (agentToken === token) warnAboutSharedToken(context, 'the agents in the snapshot did')
 }
 
-async function reset(context: Context, node: ClusterNode, sha256: string): Promise<void> {
+async function reset(context: ResolvedContext, node: ClusterNode, sha256: string): Promise<void> {
   context.log.info(`restoring the snapshot on ${node.name}`)
   const script = permitRestore(context)({
     node,
@@ -111,7 +114,11 @@ async function isolateCluster(context: Context): Promise<void> {
 const URL_SECONDS = 900
 
 /** Gets a snapshot onto a server, unless it is there. */
-async function sendSnapshot(context: Context, snapshot: BackupSnapshot, server: ClusterNode): Promise<void> {
+async function sendSnapshot(
+  context: ResolvedContext,
+  snapshot: BackupSnapshot,
+  server: ClusterNode,
+): Promise<void> {
   const { runner, log } = context
   const { place, sha256 } = snapshot
   const [found] = answersOf(await runner.run(fetchSnapshot(sha256), [server]))
@@ -135,7 +142,7 @@ async function sendSnapshot(context: Context, snapshot: BackupSnapshot, server: 
  * stay readable for 30 days.
  * @returns false if the download has failed, and the snapshot can be sent through a session instead
  */
-async function download(context: Context, location: S3Location, sha256: string, server: ClusterNode) {
+async function download(context: ResolvedContext, location: S3Location, sha256: string, server: ClusterNode) {
   const { aws, runner, spec, log } = context
   const tags = await ownerTags(context)
   const parameter = { name: names.snapshotUrl(spec.clusterName), kmsKey: spec.kmsKey }

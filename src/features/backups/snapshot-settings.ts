@@ -1,7 +1,5 @@
-import type { Context } from '../../context/context.ts'
+import type { Context, ResolvedContext } from '../../context/context.ts'
 import { mergeSettings, serverInput } from '../../decisions/rke2/rke2-settings.ts'
-import { settingsError } from '../../decisions/settings/settings.ts'
-import type { ClusterSpec } from '../../decisions/settings/spec.ts'
 import { isAwsHost } from '../../decisions/values/partitions.ts'
 import { awsCode } from '../../platform/aws/errors.ts'
 import { canFallBack } from '../../platform/aws/fallback.ts'
@@ -9,6 +7,8 @@ import { findBucketRegion } from '../../platform/aws/s3.ts'
 import { compact } from '../../runtime/compact.ts'
 import { firstLineOf } from '../../runtime/errors.ts'
 import { step } from '../../runtime/next-step.ts'
+import { settingsError } from '../../settings/table/settings.ts'
+import type { ClusterSpec } from '../../settings/table/spec.ts'
 
 // RKE2 starts with any of these settings, and only logs that its snapshots don't reach S3 (k3s-io/k3s, pkg/etcd/s3/s3.go).
 
@@ -29,7 +29,7 @@ const s3Settings = ({ rke2Config, rke2ServerConfig }: ClusterSpec): S3Settings =
  * Refuses settings with which RKE2 uploads no snapshot. A running cluster that has them already gets warnings, so that it can still be repaired.
  * @throws UserError with all faults
  */
-export async function assertSnapshotsCanArrive(context: Context): Promise<void> {
+export async function assertSnapshotsCanArrive(context: ResolvedContext): Promise<void> {
   const { changes, log, spec } = context
   const settings = s3Settings(spec)
   if (settings['etcd-s3'] === 'false') return
@@ -40,7 +40,7 @@ export async function assertSnapshotsCanArrive(context: Context): Promise<void> 
     message: `"${key}" ${fault}`,
   }))
   const isAsBefore =
-    changes?.progress === 'started' &&
+    changes.progress === 'started' &&
     changes.formers.some((former) => JSON.stringify(s3Settings(former)) === JSON.stringify(settings))
   if (faults.length && !isAsBefore) throw settingsError(faults)
   for (const { input, message } of faults)

@@ -1,7 +1,6 @@
-import type { Context } from '../../context/context.ts'
+import type { Context, ResolvedContext } from '../../context/context.ts'
 import { ownerTags } from '../../context/ownership.ts'
 import { runPhase } from '../../context/phase.ts'
-import { defaults } from '../../decisions/settings/spec.ts'
 import { names } from '../../decisions/state/names.ts'
 import type { ClusterNode } from '../../decisions/state/nodes.ts'
 import { readSecret, writeSecret } from '../../platform/aws/parameters.ts'
@@ -9,6 +8,7 @@ import { describeFailure } from '../../platform/nodes/outcome.ts'
 import { firstLineOf, UserError } from '../../runtime/errors.ts'
 import { OUTCOME } from '../../runtime/events.ts'
 import { step, thisStep } from '../../runtime/next-step.ts'
+import { defaults } from '../../settings/table/spec.ts'
 import { tidyWarning } from './backup-record.ts'
 import { backUpNow, type TakenBackup } from './backup-scripts.ts'
 import { configureBackups, reportSchedule, warnAboutLostKey } from './configure-backups.ts'
@@ -23,7 +23,7 @@ function scheduleOf({ spec: { backupTo, backupEvery, backupKeep } }: Context): s
  * Gives new servers the schedule, and all of them the current settings. Takes a backup if the key of the others is lost. A failure is only a
  * warning, so that it doesn't stop a repair.
  */
-export async function renewBackups(context: Context): Promise<void> {
+export async function renewBackups(context: ResolvedContext): Promise<void> {
   if (!context.spec.backupTo) return
   try {
     await ((await warnAboutLostKey(context)) ? takeBackup : configureBackups)(context)
@@ -35,7 +35,7 @@ export async function renewBackups(context: Context): Promise<void> {
 }
 
 /** Takes a backup unless one has succeeded with the current bucket, schedule and `backup-keep`. @throws UserError if it fails */
-export async function proveBackups(context: Context): Promise<void> {
+export async function proveBackups(context: ResolvedContext): Promise<void> {
   const { aws, spec } = context
   const schedule = scheduleOf(context)
   if (!schedule || (await readSecret(aws.ssm, names.provenSchedule(spec.clusterName))) === schedule) return
@@ -43,7 +43,7 @@ export async function proveBackups(context: Context): Promise<void> {
 }
 
 /** Configures the servers, and takes a backup on the first that can. @throws UserError with each server's failure */
-export async function takeBackup(context: Context) {
+export async function takeBackup(context: ResolvedContext) {
   const { aws, spec, log } = context
   const taken = await tryServers(context, await configureBackups(context))
   const { place, objects, bytes, tidyError } = taken

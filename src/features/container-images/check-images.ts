@@ -13,8 +13,11 @@ import { findImageSources, type ImageSource } from './image-sources.ts'
 import { archiveFolder } from './loaded-images.ts'
 
 /** Opens the items of the input `images`. @throws UserError for each that is missing or broken, and if `images-bucket` does not exist */
-export async function openImages(context: Context): Promise<ImageSource[]> {
-  const [sources] = await allOf([findImageSources(context.spec.images, context), assertBucketExists(context)])
+export async function openImages(
+  context: Context,
+  items: readonly string[] = context.spec.images,
+): Promise<ImageSource[]> {
+  const [sources] = await allOf([findImageSources(items, context), assertBucketExists(context)])
   assertNotLatest(sources)
   return sources
 }

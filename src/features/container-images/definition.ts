@@ -1,7 +1,7 @@
 import * as z from 'zod'
-import { entries, inputs, inputsFor } from '../../decisions/settings/inputs.ts'
 import { defineOperation, endJob, runInFrame } from '../../entry/define-operation.ts'
 import { inputsOf } from '../../entry/inputs-of.ts'
+import { entries, inputs, inputsFor } from '../../settings/table/inputs.ts'
 
 const images = z
   .string()

@@ -1,4 +1,4 @@
-import type { Context } from '../../context/context.ts'
+import type { Context, ResolvedContext } from '../../context/context.ts'
 import { ownerTags } from '../../context/ownership.ts'
 import { names } from '../../decisions/state/names.ts'
 import type { S3Location } from '../../decisions/values/s3-url.ts'
@@ -48,7 +48,7 @@ const WRITE_GAP_MS = 500
 const storedAt = new WeakMap<Context, number>()
 
 /** After the first image the parameter exists, so one write is enough. */
-async function storeUrl(context: Context, name: string, value: string): Promise<void> {
+async function storeUrl(context: ResolvedContext, name: string, value: string): Promise<void> {
   const { aws, clock, signal, spec } = context
   const secret = { name, value, kmsKey: spec.kmsKey }
   const last = storedAt.get(context)
@@ -66,7 +66,7 @@ async function storeUrl(context: Context, name: string, value: string): Promise<
 
 /** With a presigned URL, nodes need no access to the bucket. The URL travels in a parameter, because commands stay readable for 30 days. */
 export async function downloadImage(
-  context: Context,
+  context: ResolvedContext,
   image: NamedImage,
   { archive, nodes }: { archive: S3Location; nodes: readonly NodeAddress[] },
 ): Promise<DeliveryFailure[]> {

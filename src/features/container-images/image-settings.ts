@@ -1,7 +1,7 @@
-import type { Setting } from '../../decisions/settings/setting.ts'
 import { s3UrlFault } from '../../decisions/values/s3-url.ts'
 import { checked, list } from '../../decisions/values/values.ts'
 import { isFile } from '../../runtime/read-text-file.ts'
+import { OF_THE_SITE, type Setting } from '../../settings/table/setting.ts'
 import { imageSourceFault } from './image-name.ts'
 
 const MOST = 100
@@ -15,6 +15,7 @@ export const containerImageSettings = {
     description:
       'Container images to load into every node: names in Docker or Podman (shop:pr), or archives (app.tar).',
     onChange: 'not-kept',
+    inCopy: 'same',
     actions: ['load-images', 'local'],
     shortHelp: 4,
     steps: ['install-cilium'],
@@ -24,6 +25,9 @@ export const containerImageSettings = {
     description:
       'Your own bucket for transferring images: s3://BUCKET/FOLDER. Default: one that is deleted with the cluster.',
     onChange: 'applied',
+    unset: 'none',
+    inRestore: OF_THE_SITE,
+    inCopy: 'same',
     actions: ['load-images'],
     steps: ['install-cilium'],
   },

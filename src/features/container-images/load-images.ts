@@ -1,4 +1,4 @@
-import type { Context } from '../../context/context.ts'
+import type { Context, ResolvedContext } from '../../context/context.ts'
 import { type Phase, runPhases } from '../../context/phase.ts'
 import { allNodes, type ClusterNode, type Role } from '../../decisions/state/nodes.ts'
 import { advice } from '../../runtime/advice.ts'
@@ -37,7 +37,7 @@ export const loadImages = (sources: readonly ImageSource[], upload = createUploa
 
     const added = choosePlatforms(local, survey.platforms)
     const unstored = added.filter(({ id }) => !before.some((one) => one.id === id && one.archive))
-    const uploadNext = (own: Context, image: LocalImage) => upload(own, image, unstored)
+    const uploadNext = (own: ResolvedContext, image: LocalImage) => upload(own, image, unstored)
     const results: Spread[] = []
     for (const image of groupById(withImages(before, added))) {
       const source = added.find(({ id }) => id === image.id)
@@ -68,12 +68,12 @@ function listAfter(
 /** Gives nodes that have joined the images that were loaded before. Only warns if it can't, because the cluster itself works. */
 export const passOnImages =
   (role?: Role) =>
-  async (context: Context): Promise<void> => {
+  async (context: ResolvedContext): Promise<void> => {
     const list = await readImages(context)
     if (list.length) await runPhases([{ name: PHASE_NAME, run: (own) => passOn(own, list, role) }], context)
   }
 
-async function passOn(context: Context, list: readonly LoadedImage[], role?: Role): Promise<void> {
+async function passOn(context: ResolvedContext, list: readonly LoadedImage[], role?: Role): Promise<void> {
   const images = groupById(list)
   const nodes = (await nodesOf(context)).filter((node) => node.role === (role ?? node.role))
   const survey = await surveyImages(context, nodes, images)

@@ -1,4 +1,4 @@
-import type { Context } from '../../context/context.ts'
+import type { ResolvedContext } from '../../context/context.ts'
 import { nodeNamesOf } from '../../decisions/state/nodes.ts'
 import type { S3Location } from '../../decisions/values/s3-url.ts'
 import type { NodeAddress } from '../../platform/nodes/node-runner.ts'
@@ -27,7 +27,7 @@ const notArrived = (nodes: readonly NodeAddress[], detail: string) =>
  * @param local given if this machine has the image
  */
 export async function spreadImage(
-  context: Context,
+  context: ResolvedContext,
   image: NamedImage,
   survey: ImageInspection,
   local?: { source: LocalImage; upload: ReturnType<typeof createUploader> },

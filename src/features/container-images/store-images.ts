@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util'
-import type { Context } from '../../context/context.ts'
+import type { ResolvedContext } from '../../context/context.ts'
 import { deleteImageArchives } from '../../context/destroy.ts'
 import { ownerTags } from '../../context/ownership.ts'
 import type { S3Location } from '../../decisions/values/s3-url.ts'
@@ -9,9 +9,9 @@ import { loadedImages, userArchives } from './image-lists.ts'
 import { type LoadedImage, unusedArchives } from './loaded-images.ts'
 
 /** The images that were loaded into a cluster. */
-export async function readImages({ aws, changes, copy, log, spec }: Context): Promise<LoadedImage[]> {
+export async function readImages({ aws, changes, copy, log, spec }: ResolvedContext): Promise<LoadedImage[]> {
   // No earlier run can have loaded images into a brand-new cluster, so the call to AWS is skipped.
-  const isBrandNew = changes?.progress === 'new' && changes.stored === undefined && !copy
+  const isBrandNew = changes.progress === 'new' && changes.stored === undefined && !copy
   if (isBrandNew) return []
   // A role that may not read the list can't have written it. Both a denied call and a corrupt list yield
   // undefined, so the result is wrapped in an object to tell them apart.
@@ -28,7 +28,7 @@ export async function readImages({ aws, changes, copy, log, spec }: Context): Pr
 
 /** Stores the list, and deletes the archives of former builds. @param uploaded the archives that this run uploaded */
 export async function storeImages(
-  context: Context,
+  context: ResolvedContext,
   {
     before,
     after,

@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto'
-import type { Context } from '../../context/context.ts'
+import type { Context, ResolvedContext } from '../../context/context.ts'
 import { ownerTags } from '../../context/ownership.ts'
 import { parseS3Url, type S3Location, s3Url } from '../../decisions/values/s3-url.ts'
 import { ensureClusterBucket } from '../../platform/aws/cluster-bucket.ts'
@@ -19,7 +19,7 @@ type ImageUpload = { readonly archive: S3Location } | { readonly refused: string
 
 /** @param expected the images that will probably be uploaded too */
 type Uploader = (
-  context: Context,
+  context: ResolvedContext,
   image: LocalImage,
   expected?: readonly LocalImage[],
 ) => Promise<ImageUpload>
@@ -33,7 +33,7 @@ export function createUploader(): Uploader {
 
   /** Lists all expected archives at once, because a write of the whole list for each image would exceed Parameter Store's rate. */
   async function plan(
-    context: Context,
+    context: ResolvedContext,
     folder: S3Location,
     image: LocalImage,
     others: readonly LocalImage[],
@@ -69,7 +69,10 @@ export function createUploader(): Uploader {
 }
 
 /** Changes the list of archives in the user's bucket. The cluster's own bucket needs none. */
-async function editList(context: Context, edit: (listed: S3Location[]) => S3Location[]): Promise<void> {
+async function editList(
+  context: ResolvedContext,
+  edit: (listed: S3Location[]) => S3Location[],
+): Promise<void> {
   const { clusterName: cluster, imagesBucket, kmsKey } = context.spec
   if (!imagesBucket) return
   const items = edit((await userArchives.read(context.aws.ssm, cluster)) ?? [])
@@ -82,7 +85,7 @@ const S3_OUTAGE_SECONDS = 60
 const withS3Limit = (context: Context) =>
   context.spec.imagesBucket ? context : { ...context, optionalSeconds: S3_OUTAGE_SECONDS }
 
-async function chooseFolder(context: Context): Promise<{ folder: S3Location } | { refused: string }> {
+async function chooseFolder(context: ResolvedContext): Promise<{ folder: S3Location } | { refused: string }> {
   const folder = parseS3Url(context.spec.imagesBucket ?? '')
   if (folder) return { folder }
   const own = await ensureClusterBucket(

@@ -1,4 +1,4 @@
-import type { Context } from '../../context/context.ts'
+import type { Context, ResolvedContext } from '../../context/context.ts'
 import type { Phases } from '../../context/phase.ts'
 import { silentLog } from '../../runtime/log.ts'
 import { thisStep } from '../../runtime/next-step.ts'
@@ -22,13 +22,16 @@ export interface ImagePhases {
  * Checks the input `images`.
  * @throws UserError if an image is missing, broken, or built for other machines
  */
-export async function planImages(planning: Context): Promise<ImagePhases> {
-  if (!planning.spec.images.length) return { load: passOnImages(), close() {} }
-  const sources = await openImages(planning)
+export async function planImages(
+  planning: ResolvedContext,
+  items: readonly string[] = planning.spec.images,
+): Promise<ImagePhases> {
+  if (!items.length) return { load: passOnImages(), close() {} }
+  const sources = await openImages(planning, items)
   const platforms = await checkPlatforms(planning, sources)
   const isNew = !(await planning.nodes()).servers.length && !planning.copy
   const upload = createUploader()
-  const uploadEarly = async (given: Context) => {
+  const uploadEarly = async (given: ResolvedContext) => {
     const context = { ...given, log: given.log.scoped(PHASE_NAME) }
     const images = await readSources(sources)
     if (!isNew || !platforms) return
@@ -60,16 +63,12 @@ const awaitFirstMachine = (context: Context) =>
       (await context.nodes()).servers.length ? { done: true } : { notYet: 'none has been launched' },
   })
 
-/**
- * Leaves out the images that this machine doesn't have, because a step before install-cilium may build them.
- * @param report gets a line for each
- */
-export async function withBuiltImages(context: Context, report: (fault: string) => void): Promise<Context> {
-  const { signal, spec } = context
-  const images: string[] = []
-  for (const item of spec.images) {
-    if (await hasImageSource(item, signal)) images.push(item)
-    else report(`images: ${item} was not found on this machine`)
-  }
-  return { ...context, spec: { ...spec, images } }
+/** Splits the input `images` by whether this machine has them. A step before install-cilium may still build the others. */
+export async function findBuiltImages({
+  signal,
+  spec,
+}: Context): Promise<{ built: string[]; missing: string[] }> {
+  const built: string[] = []
+  for (const item of spec.images) if (await hasImageSource(item, signal)) built.push(item)
+  return { built, missing: spec.images.filter((item) => !built.includes(item)) }
 }

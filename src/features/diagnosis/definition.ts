@@ -1,7 +1,7 @@
-import { cloudInput } from '../../decisions/settings/cloud-input.ts'
-import { inputsFor } from '../../decisions/settings/inputs.ts'
 import { defineOperation } from '../../entry/define-operation.ts'
 import { inputsOf } from '../../entry/inputs-of.ts'
+import { cloudInput } from '../../settings/table/cloud-input.ts'
+import { inputsFor } from '../../settings/table/inputs.ts'
 
 /** Collects the logs for the composite action `diagnose`. */
 export const nodeLogs = defineOperation({

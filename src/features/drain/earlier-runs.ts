@@ -1,4 +1,4 @@
-import type { Context } from '../../context/context.ts'
+import type { Context, ResolvedContext } from '../../context/context.ts'
 import type { ClusterNodes } from '../../decisions/state/nodes.ts'
 import { findReadyServer } from '../../phases/nodes/ready-server.ts'
 import { uncordonNodes } from './drain-node.ts'
@@ -11,14 +11,14 @@ const readyServerOf = async (context: Context, { servers }: ClusterNodes) =>
   (servers.length === 1 && servers[0]) || findReadyServer(context, servers)
 
 /** A `scale` or `upgrade` that has stopped may have left a node cordoned. A new cluster has no stored settings, and no such node. */
-export async function endCordons(context: Context): Promise<void> {
-  if (context.changes?.stored === undefined) return
+export async function endCordons(context: ResolvedContext): Promise<void> {
+  if (context.changes.stored === undefined) return
   await uncordonNodes(context, await readyServerOf(context, await context.nodes()))
 }
 
 /** A machine that replaces a lost one has its name, but not its volumes. The check `restore` says the same of a restored cluster. */
-export async function warnAboutEmptyVolumes(context: Context): Promise<void> {
-  if (context.changes?.stored === undefined) return
+export async function warnAboutEmptyVolumes(context: ResolvedContext): Promise<void> {
+  if (context.changes.stored === undefined) return
   const machines = await context.nodes()
   const volumes = await findEmptyVolumes(context, machines, await readyServerOf(context, machines))
   const text = describeEmptyVolumes(volumes)

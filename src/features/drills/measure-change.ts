@@ -3,7 +3,7 @@ import { fail, pass, type Verdict } from '../../actions/verify-ha/checks/verdict
 import { reportOf } from '../../actions/verify-ha/findings.ts'
 import { publishFiles, type ReportOutput, type ReportPaths } from '../../actions/verify-ha/publish-report.ts'
 import type { Finding, Report } from '../../actions/verify-ha/report/report.ts'
-import type { Context } from '../../context/context.ts'
+import type { ResolvedContext } from '../../context/context.ts'
 import type { Phases } from '../../context/phase.ts'
 import type { ClusterNode } from '../../decisions/state/nodes.ts'
 import { compareVersions } from '../../decisions/values/compare-versions.ts'
@@ -53,10 +53,10 @@ export const measuredChange = (change: MeasuredChange): Change => ({
  * @throws what `work` throws, after it has written the report until then
  */
 async function measureChange(
-  context: Context,
+  context: ResolvedContext,
   { name, writer, leaving = [], inputs, paths, versions, restartsServer = false }: MeasuredChange,
   io: ActionIo<ReportOutput>,
-  work: (context: Context) => Promise<void>,
+  work: (context: ResolvedContext) => Promise<void>,
 ): Promise<Report> {
   const options = trafficOptions(inputs, io)
   const checks = { ...checkContextOf(context), probe: options.probe }

@@ -1,8 +1,8 @@
 import { join } from 'node:path'
 import * as z from 'zod'
-import type { InputError } from '../../decisions/settings/settings.ts'
 import { findSecrets } from '../../decisions/values/find-secrets.ts'
 import { count, duration, hasSixDigitsAtMost, text } from '../../decisions/values/values.ts'
+import type { InputError } from '../../settings/table/settings.ts'
 import { NOTICE_MS, type TrafficLimits } from './evaluate-traffic.ts'
 
 const milliseconds = text(/^[1-9]\d*(ms|s|m)$/, 'must be a number with ms, s or m, such as 500ms, 2s')

@@ -1,9 +1,9 @@
 import * as z from 'zod'
-import { inputs } from '../../decisions/settings/inputs.ts'
 import { scriptFault } from '../../decisions/values/script.ts'
 import { duration } from '../../decisions/values/values.ts'
 import { defineOperation } from '../../entry/define-operation.ts'
 import { inputsOf } from '../../entry/inputs-of.ts'
+import { inputs } from '../../settings/table/inputs.ts'
 
 /** The inputs that the action and the command share. */
 const execInputs = {

@@ -1,8 +1,8 @@
-import { inputsFor } from '../../decisions/settings/inputs.ts'
 import { s3UrlFault } from '../../decisions/values/s3-url.ts'
 import { checked } from '../../decisions/values/values.ts'
 import { defineOperation } from '../../entry/define-operation.ts'
 import { inputsOf } from '../../entry/inputs-of.ts'
+import { inputsFor } from '../../settings/table/inputs.ts'
 
 export const list = defineOperation({
   id: 'list',

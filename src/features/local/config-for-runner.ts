@@ -1,6 +1,6 @@
-import type { Settings } from '../../decisions/settings/settings.ts'
 import { isObject, type YamlObject, yamlValue } from '../../decisions/values/yaml-object.ts'
 import { distinct } from '../../runtime/distinct.ts'
+import type { Settings } from '../../settings/table/settings.ts'
 import { localFaults, MACHINE_KEYS, OF_ACCESS, OF_ACCOUNT, OF_SIZE } from './local-settings.ts'
 
 /** These size and place machines, or say who reaches them and for how long. Workloads can't tell that they are missing. */

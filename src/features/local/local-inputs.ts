@@ -1,8 +1,8 @@
 import * as z from 'zod'
 import { verifyInputs } from '../../actions/verify-ha/verify-inputs.ts'
 import { DEFAULT_MINOR } from '../../decisions/rke2/default-minor.ts'
-import { inputs, inputsFor } from '../../decisions/settings/inputs.ts'
 import { count, flag } from '../../decisions/values/values.ts'
+import { inputs, inputsFor } from '../../settings/table/inputs.ts'
 import { localCloud } from './definition.ts'
 
 /** Cluster settings that have the same meaning on the local cloud as on AWS. */

@@ -1,9 +1,9 @@
-import type { KnownSettings } from '../../decisions/settings/kept-settings.ts'
-import { settingsError } from '../../decisions/settings/settings.ts'
-import type { ClusterSpec } from '../../decisions/settings/spec.ts'
 import { currentAccount } from '../../platform/aws/account.ts'
 import type { ActionIo } from '../../runtime/define-action.ts'
 import type { Parsed } from '../../runtime/inputs.ts'
+import type { KnownSettings } from '../../settings/stored/kept-settings.ts'
+import { settingsError } from '../../settings/table/settings.ts'
+import type { ClusterSpec } from '../../settings/table/spec.ts'
 import { addRelease } from './local-cloud-api.ts'
 import { preinstallFaults } from './local-settings.ts'
 

@@ -1,12 +1,12 @@
 import { readRegistries } from '../../decisions/rke2/registries.ts'
-import { nodeGroups } from '../../decisions/settings/agent-groups.ts'
-import { setupScript } from '../../decisions/settings/node-setup.ts'
-import type { InputError, Settings } from '../../decisions/settings/settings.ts'
-import { commandLines, scriptFaults } from '../../decisions/settings/setup-faults.ts'
-import type { ClusterSpec } from '../../decisions/settings/spec.ts'
 import { contains } from '../../decisions/values/cidr.ts'
 import { isPrivateHost } from '../../decisions/values/private-host.ts'
 import { compact } from '../../runtime/compact.ts'
+import type { InputError, Settings } from '../../settings/table/settings.ts'
+import type { ClusterSpec } from '../../settings/table/spec.ts'
+import { commandLines, scriptFaults } from '../../settings/validate/setup-faults.ts'
+import { nodeGroups } from '../../settings/values/agent-groups.ts'
+import { setupScript } from '../../settings/values/node-setup.ts'
 
 type LocalValues = Readonly<Record<string, unknown>>
 

@@ -1,6 +1,5 @@
 import type * as z from 'zod'
 import type { LocalCloud } from '../../../local-cloud/client.ts'
-import type { defaultCounts } from '../../decisions/settings/topology.ts'
 import type { CommandCall } from '../../entry/cli/commands.ts'
 import { openScreen } from '../../entry/cli/output.ts'
 import { printError } from '../../entry/cli/printer.ts'
@@ -9,6 +8,7 @@ import type { Screen } from '../../entry/cli/screen/screen.ts'
 import type { ActionDefinition } from '../../runtime/define-action.ts'
 import { parseInputs } from '../../runtime/inputs.ts'
 import type { LogEntry } from '../../runtime/log.ts'
+import type { defaultCounts } from '../../settings/table/topology.ts'
 import type { localInputs } from './local-inputs.ts'
 
 /** What all steps of the command `local` share. */

@@ -1,12 +1,12 @@
 import type { Context } from '../../context/context.ts'
 import { serverConfig } from '../../decisions/node-config/rke2-config.ts'
-import { exposedNodes } from '../../decisions/settings/exposed-ports.ts'
-import { objectsIn } from '../../decisions/settings/manifests.ts'
-import type { ClusterSpec } from '../../decisions/settings/spec.ts'
 import { currentAccount } from '../../platform/aws/account.ts'
 import { currentCloud } from '../../platform/aws/cloud.ts'
 import { servicePool } from '../../platform/nodes/system-scripts.ts'
 import { UserError } from '../../runtime/errors.ts'
+import type { ClusterSpec } from '../../settings/table/spec.ts'
+import { exposedNodes } from '../../settings/values/exposed-ports.ts'
+import { objectsIn } from '../../settings/values/manifests.ts'
 import { findRelays, findServiceRange, publishPort } from './local-cloud-api.ts'
 
 // What `up` adds on a local cloud that runs workloads, so that this machine reaches them as it would with kind.

@@ -1,7 +1,7 @@
 import { once } from 'node:events'
 import { connect } from 'node:net'
-import { settingsError } from '../../decisions/settings/settings.ts'
-import type { ClusterSpec } from '../../decisions/settings/spec.ts'
+import { settingsError } from '../../settings/table/settings.ts'
+import type { ClusterSpec } from '../../settings/table/spec.ts'
 import { measureImages } from '../container-images/measure-images.ts'
 import { preinstallFaults } from './local-settings.ts'
 

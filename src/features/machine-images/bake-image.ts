@@ -1,9 +1,8 @@
 import { teardown } from '../../actions/teardown/teardown.ts'
 import { findCreator } from '../../context/assert-owner.ts'
-import type { Context } from '../../context/context.ts'
+import type { ResolvedContext } from '../../context/context.ts'
 import { openContext } from '../../context/open-context.ts'
 import { runPhase } from '../../context/phase.ts'
-import { readRequest } from '../../context/read-spec.ts'
 import { timeTag } from '../../decisions/state/tags.ts'
 import { operate } from '../../operations/operate.ts'
 import type { Operation, Plan } from '../../operations/operation.ts'
@@ -11,6 +10,7 @@ import type { Note } from '../../operations/with-cluster-lease.ts'
 import type { ActionIo } from '../../runtime/define-action.ts'
 import { throwAll } from '../../runtime/errors.ts'
 import type { Parsed } from '../../runtime/inputs.ts'
+import { readRequest } from '../../settings/read-request.ts'
 import { bakingCluster } from './baked-image.ts'
 import { bakeImage, chooseRecipe } from './create-image.ts'
 
@@ -41,7 +41,7 @@ export async function runBakeImage(inputs: BakeInputs, io: ActionIo<BakeOutput>)
   }
   const opened = openContext(readRequest(given).spec, io)
   const recipe = { ...(await chooseRecipe(opened)), imported: inputs.import }
-  const bake = async (context: Context) => {
+  const bake = async (context: ResolvedContext) => {
     const image = await runPhase('bake-image', context, (own) =>
       bakeImage(own, { recipe, lifetime: inputs['image-ttl'] }),
     )
@@ -51,9 +51,8 @@ export async function runBakeImage(inputs: BakeInputs, io: ActionIo<BakeOutput>)
   }
   const operation: Operation<Parsed, Plan> = {
     name: 'bake-image',
+    intent: 'bake',
     finishes: ['creation'],
-    mayBeMissing: true,
-    reportsCluster: false,
     plan: async () => ({ steps: [] }),
     work: (_plan, _inputs, { note }) => ({
       phases: [(context) => deleteAfter(context, note, bake)],
@@ -68,9 +67,9 @@ export async function runBakeImage(inputs: BakeInputs, io: ActionIo<BakeOutput>)
 
 /** Deletes the machine at once, and not at the end of the job, unless the run was cancelled: then there is no time for it here. */
 async function deleteAfter(
-  context: Context,
+  context: ResolvedContext,
   note: Note,
-  bake: (context: Context) => Promise<void>,
+  bake: (context: ResolvedContext) => Promise<void>,
 ): Promise<void> {
   const { signal, spec, log } = context
   const [baked] = await Promise.allSettled([bake(context)])

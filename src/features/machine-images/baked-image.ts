@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto'
-import type { Architecture } from '../../decisions/settings/machine-image.ts'
 import { describeExpiry, type ImageDecision, keepIfUnreadable } from '../../decisions/state/expiry.ts'
 import { isAfter, readTime, type TimeReading } from '../../decisions/state/read-time.ts'
 import { type Tags, tagKeys, timeOfTag, timeTag } from '../../decisions/state/tags.ts'
+import type { Architecture } from '../../settings/values/machine-image.ts'
 
 /** What a baked image is made of: an RKE2 version on an operating system. */
 export interface Recipe {

@@ -9,13 +9,13 @@ import {
   paginateDescribeImages,
   paginateDescribeSnapshots,
 } from '@aws-sdk/client-ec2'
-import { architectureOf } from '../../decisions/settings/machine-image.ts'
 import { readHold } from '../../decisions/state/hold.ts'
 import type { TimeReading } from '../../decisions/state/read-time.ts'
 import { type Tags, tagKeys } from '../../decisions/state/tags.ts'
 import { ignoreErrors, isDeleted } from '../../platform/aws/errors.ts'
 import { allPages } from '../../platform/aws/pages.ts'
 import { tagList, tagsOf, toFilters } from '../../platform/aws/tag-list.ts'
+import { architectureOf } from '../../settings/values/machine-image.ts'
 import { type BakedImage, bakedImageOf } from './baked-image.ts'
 
 const withTag = (key: string): Filter[] => toFilters({ 'tag-key': key })

@@ -1,6 +1,6 @@
 import { provisionNodes } from '../../actions/provision-nodes/provision-nodes.ts'
 import { stopMachines } from '../../actions/provision-nodes/switch-machines.ts'
-import type { Context } from '../../context/context.ts'
+import type { Context, ResolvedContext } from '../../context/context.ts'
 import { deleteUnneededImage, permitBaking } from '../../context/destroy.ts'
 import { runPhases } from '../../context/phase.ts'
 import { resolveVersion } from '../../context/resolve-version.ts'
@@ -46,7 +46,7 @@ interface Baking {
  * if there is such an image of the same base image already, and continues after a crash.
  * @throws UserError when the machine or the image cannot be created
  */
-export async function bakeImage(context: Context, baking: Baking): Promise<BakedImage> {
+export async function bakeImage(context: ResolvedContext, baking: Baking): Promise<BakedImage> {
   const { aws, clock, log } = context
   const images = await findBakedImages(aws.ec2)
   const current = currentImage(images, baking.recipe, { ...baking, now: clock.now() })
@@ -56,7 +56,10 @@ export async function bakeImage(context: Context, baking: Baking): Promise<Baked
 }
 
 /** @returns the name of the image, which is not available yet */
-async function createImageFromNewMachine(context: Context, { recipe, lifetime }: Baking): Promise<string> {
+async function createImageFromNewMachine(
+  context: ResolvedContext,
+  { recipe, lifetime }: Baking,
+): Promise<string> {
   const { aws, clock, log, run, spec } = context
   // With an exact image id, the machine never starts from a baked image.
   const exact = { ...spec, rke2Version: recipe.rke2Version, image: recipe.baseId }

@@ -1,7 +1,7 @@
-import { inputs, inputsFor } from '../../decisions/settings/inputs.ts'
 import { duration, flag } from '../../decisions/values/values.ts'
 import { defineOperation, endJob } from '../../entry/define-operation.ts'
 import { inputsOf } from '../../entry/inputs-of.ts'
+import { inputs, inputsFor } from '../../settings/table/inputs.ts'
 
 // Seconds.
 const SHORTEST_TTL = 86_400

@@ -1,4 +1,4 @@
-import type { Context } from '../../context/context.ts'
+import type { ResolvedContext } from '../../context/context.ts'
 import { allNodes, MACHINE_ROLES, type MachineRole } from '../../decisions/state/nodes.ts'
 import { tagKeys } from '../../decisions/state/tags.ts'
 import { markAdvice } from '../../migrations/unmarked-rke2.ts'
@@ -20,7 +20,7 @@ import { chooseMachines, type RegisteredMachine, registeredMachines } from './re
  * @throws UserError with the problems of all machines, or if one does not answer
  */
 export async function checkMachines(
-  context: Context,
+  context: ResolvedContext,
   machines: readonly RegisteredMachine[],
   chosenVersion: string,
 ): Promise<Site> {
@@ -36,7 +36,7 @@ export async function checkMachines(
 }
 
 /** The same check, for the plan of an operation on a running cluster. It leaves out machines that have yet to join, or don't answer. */
-export async function findUnsuitable(context: Context, rke2Version?: string): Promise<UserError[]> {
+export async function findUnsuitable(context: ResolvedContext, rke2Version?: string): Promise<UserError[]> {
   const version = rke2Version ?? allNodes(await context.nodes()).find((node) => node.rke2Version)?.rke2Version
   if (!version) return []
   const machines = chooseMachines(await registeredMachines(context), context.spec)
@@ -48,7 +48,7 @@ type Answer = { readonly node: Outcome<MachineFacts>['node']; readonly answer: M
 
 /** @param answersIn decides what becomes of a machine without an answer */
 async function inspectSite(
-  { runner, spec, changes }: Context,
+  { runner, spec, changes }: ResolvedContext,
   machines: readonly RegisteredMachine[],
   rke2Version: string,
   answersIn: (outcomes: readonly Outcome<MachineFacts>[]) => Answer[],
@@ -63,7 +63,7 @@ async function inspectSite(
       knownAddresses: ofRole.flatMap(({ tags }) => tags[tagKeys.address] || []),
       ranges: clusterRanges(spec).map(({ range }) => range),
       ports: neededPorts(role, { spec, rke2Version }),
-      newPorts: addedPorts(role, { spec, rke2Version }, changes?.formers ?? [spec]),
+      newPorts: addedPorts(role, { spec, rke2Version }, changes.formers),
       floating,
     })
     const nodes = ofRole.map(({ id, hostname }) => ({ instanceId: id, name: hostname }))

@@ -1,7 +1,7 @@
-import { inputsFor } from '../../decisions/settings/inputs.ts'
 import { defineOperation, endJob, runInFrame } from '../../entry/define-operation.ts'
 import { inputsOf } from '../../entry/inputs-of.ts'
 import { clusterOutputs, failureOutput } from '../../entry/outputs.ts'
+import { inputsFor } from '../../settings/table/inputs.ts'
 
 /** Lets the user's own machines join a cluster, before provision-nodes or the root action with machines: own. */
 export const inviteMachines = defineOperation({

@@ -1,5 +1,5 @@
 import { tryEnsurePolicies } from '../../actions/provision-nodes/ensure-policies.ts'
-import type { Context } from '../../context/context.ts'
+import type { ResolvedContext } from '../../context/context.ts'
 import { clusterPlace } from '../../context/open-context.ts'
 import { nodePolicy } from '../../decisions/permissions/node-policy.ts'
 import type { Role } from '../../decisions/state/nodes.ts'
@@ -9,7 +9,7 @@ import { ensureHybridRole } from '../../platform/aws/hybrid-nodes.ts'
 
 /** Creates the roles that Systems Manager gives to the user's own machines, and sets their policies. @returns their names */
 export async function ensureHybridRoles(
-  context: Context,
+  context: ResolvedContext,
   { tags, hasMachines }: { tags: Tags; hasMachines: boolean },
 ): Promise<Record<Role, string>> {
   const { aws, spec } = context

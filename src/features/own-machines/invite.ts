@@ -1,15 +1,15 @@
-import type { Context } from '../../context/context.ts'
+import type { Context, OpenedContext } from '../../context/context.ts'
 import { readProgress } from '../../context/progress.ts'
-import type { Requested } from '../../context/read-spec.ts'
-import { storeSettings } from '../../context/resolve-settings.ts'
-import { parseSettings } from '../../decisions/settings/kept-settings.ts'
-import { settingsError } from '../../decisions/settings/settings.ts'
 import type { Operation, Plan } from '../../operations/operation.ts'
 import { holdOnFailure } from '../../phases/lifetime/hold.ts'
 import { readSettings } from '../../platform/aws/settings.ts'
 import { sourceFor } from '../../platform/machines/find-machines.ts'
 import type { Parsed } from '../../runtime/inputs.ts'
 import { step } from '../../runtime/next-step.ts'
+import type { Requested } from '../../settings/resolve/request.ts'
+import { storeSettings } from '../../settings/store-settings.ts'
+import { parseSettings } from '../../settings/stored/kept-settings.ts'
+import { settingsError } from '../../settings/table/settings.ts'
 import { type InvitationOptions, inviteWith } from './invite-machines.ts'
 
 type InvitePlan = Plan & { readonly options: InvitationOptions }
@@ -20,8 +20,7 @@ const OF_INVITATION = ['servers', 'agents', 'ttl', 'protect']
 /** Lets the user's own machines join a cluster. */
 export const invite: Operation<Parsed, InvitePlan> = {
   name: 'invite-machines',
-  mayBeMissing: true,
-  repairsRoles: true,
+  intent: 'create',
   finishes: ['creation'],
   tolerates: ['restore', 'removal', 'drill', 'settings'],
   isShort: () => true,
@@ -35,7 +34,7 @@ export const invite: Operation<Parsed, InvitePlan> = {
   }),
 }
 
-async function prepare(context: Context, requested: Requested): Promise<Requested> {
+async function prepare(context: OpenedContext, requested: Requested): Promise<Requested> {
   const { aws, spec, nodes, log } = context
   const { chosen } = requested
   if ('machines' in chosen && !sourceFor(chosen).isInvited)
@@ -48,7 +47,7 @@ async function prepare(context: Context, requested: Requested): Promise<Requeste
     )
   if (!(await nodes()).servers.length && (await readProgress(context)) === 'new') {
     const stored = parseSettings((await readSettings(aws.ssm, spec.clusterName)) ?? '{}')
-    const isOwn = sourceFor(spec).isInvited || (sourceFor(stored).isInvited && !('topology' in chosen))
+    const isOwn = sourceFor(chosen).isInvited || (sourceFor(stored).isInvited && !('topology' in chosen))
     // Otherwise `up` would launch machines in EC2.
     return isOwn ? requested : { ...requested, chosen: { ...chosen, machines: 'own' } }
   }

@@ -1,9 +1,9 @@
 import * as z from 'zod'
-import type { ClusterSpec } from '../../decisions/settings/spec.ts'
 import type { MachineRole } from '../../decisions/state/nodes.ts'
 import { reportedVersion } from '../../decisions/values/version.ts'
 import { compact } from '../../runtime/compact.ts'
 import { withoutControlCharacters } from '../../runtime/printable-text.ts'
+import type { ClusterSpec } from '../../settings/table/spec.ts'
 import { networkFacts } from './network-facts.ts'
 import { pathFacts } from './path-facts.ts'
 

@@ -1,9 +1,9 @@
 import { at } from '../../decisions/cilium/cilium-rules.ts'
-import { networkSettings } from '../../decisions/settings/network.ts'
-import type { InputError, Settings } from '../../decisions/settings/settings.ts'
-import { chosenMachines } from '../../decisions/settings/topology.ts'
 import { overlap } from '../../decisions/values/cidr.ts'
 import { compact } from '../../runtime/compact.ts'
+import { networkSettings } from '../../settings/table/network.ts'
+import type { InputError, Settings } from '../../settings/table/settings.ts'
+import { chosenMachines } from '../../settings/table/topology.ts'
 
 /** The range of every tailnet, and of Headscale too. */
 export const TAILNET = '100.64.0.0/10'

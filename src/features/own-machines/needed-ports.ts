@@ -1,13 +1,13 @@
 import { at } from '../../decisions/cilium/cilium-rules.ts'
 import { ciliumValues } from '../../decisions/cilium/cilium-values.ts'
 import { chartValues } from '../../decisions/node-config/chart-values.ts'
-import { agentGroups } from '../../decisions/settings/agent-groups.ts'
-import { INGRESS_PORTS } from '../../decisions/settings/exposed-ports.ts'
-import { chartConfigsIn } from '../../decisions/settings/manifests.ts'
-import type { ClusterSpec } from '../../decisions/settings/spec.ts'
 import type { MachineRole } from '../../decisions/state/nodes.ts'
 import { blocksPods } from '../../decisions/values/labels.ts'
 import { compact } from '../../runtime/compact.ts'
+import type { ClusterSpec } from '../../settings/table/spec.ts'
+import { agentGroups } from '../../settings/values/agent-groups.ts'
+import { INGRESS_PORTS } from '../../settings/values/exposed-ports.ts'
+import { chartConfigsIn } from '../../settings/values/manifests.ts'
 import type { Site } from './machine-facts.ts'
 
 type Cluster = Pick<Site, 'spec' | 'rke2Version'>

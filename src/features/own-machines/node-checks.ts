@@ -1,4 +1,4 @@
-import type { ClusterSpec } from '../../decisions/settings/spec.ts'
+import type { ClusterSpec } from '../../settings/table/spec.ts'
 import { eachNode, type MachineFacts } from './machine-facts.ts'
 
 // Machines that are nodes already, and have changed since.

@@ -1,5 +1,5 @@
-import type { ClusterSpec } from '../../decisions/settings/spec.ts'
 import { groupBy } from '../../runtime/group-by.ts'
+import type { ClusterSpec } from '../../settings/table/spec.ts'
 import { eachMachine, eachNode } from './machine-facts.ts'
 import type { UnusablePath } from './path-facts.ts'
 

@@ -1,6 +1,6 @@
 import { chooseVersion } from '../../actions/provision-nodes/choose-version.ts'
 import { takeOver } from '../../actions/teardown/cluster-owner.ts'
-import type { Context } from '../../context/context.ts'
+import type { Context, ResolvedContext } from '../../context/context.ts'
 import { permitExpiry } from '../../context/destroy.ts'
 import { confirmTokens, ensureToken } from '../../context/ensure-token.ts'
 import { reportCaller } from '../../context/open-context.ts'
@@ -70,7 +70,7 @@ export const ownLifecycle: MachineLifecycle = {
  * all checks pass, so that the user can fix problems first.
  * @throws UserError with the problems of all machines
  */
-async function provision(context: Context): Promise<void> {
+async function provision(context: ResolvedContext): Promise<void> {
   const { aws, spec, log } = context
   // A new cluster has no nodes yet that would tell.
   useSiteAdvice(spec.mesh === 'none' ? 'own' : 'edge')

@@ -1,5 +1,5 @@
-import type { ClusterSpec } from '../../decisions/settings/spec.ts'
 import { blocksOf, contains, overlap, prefixLength } from '../../decisions/values/cidr.ts'
+import type { ClusterSpec } from '../../settings/table/spec.ts'
 import { type CheckedMachine, eachNode, machineName, type Site, type SiteCheck } from './machine-facts.ts'
 import { TAILNET } from './mesh-faults.ts'
 import type { KnownNetwork } from './network-facts.ts'

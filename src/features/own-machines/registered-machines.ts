@@ -1,5 +1,4 @@
 import type { Context } from '../../context/context.ts'
-import type { ClusterSpec } from '../../decisions/settings/spec.ts'
 import { allNodes, MACHINE_ROLES, type MachineRole } from '../../decisions/state/nodes.ts'
 import { tagKeys } from '../../decisions/state/tags.ts'
 import { findActivations, type HybridNode, ownMachinesWithTags } from '../../platform/aws/hybrid-nodes.ts'
@@ -7,6 +6,7 @@ import { UserError } from '../../runtime/errors.ts'
 import { formatNames } from '../../runtime/name-ranges.ts'
 import { step, thisStep } from '../../runtime/next-step.ts'
 import { pluralize } from '../../runtime/pluralize.ts'
+import type { ClusterSpec } from '../../settings/table/spec.ts'
 
 /** A machine that has joined with the command from invite-machines. */
 export interface RegisteredMachine extends HybridNode {

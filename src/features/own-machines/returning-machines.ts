@@ -1,4 +1,4 @@
-import type { Context } from '../../context/context.ts'
+import type { ResolvedContext } from '../../context/context.ts'
 import { registerAgainAdvice } from '../../decisions/failures/machine-advice.ts'
 import { tagKeys } from '../../decisions/state/tags.ts'
 import { deregister } from '../../platform/aws/hybrid-nodes.ts'
@@ -11,8 +11,8 @@ import { type RegisteredMachine, registeredMachines } from './registered-machine
 // A machine that registers again gets a new id, without the tags of a node. It may still have its data, or have been reinstalled.
 
 /** Whether a cluster that has lost the registrations of all its servers has got one of them back, with RKE2. */
-export async function hasReturningServer(context: Context): Promise<boolean> {
-  if (context.changes?.progress !== 'started' || (await context.nodes()).servers.length) return false
+export async function hasReturningServer(context: ResolvedContext): Promise<boolean> {
+  if (context.changes.progress !== 'started' || (await context.nodes()).servers.length) return false
   const servers = (await registeredMachines(context))
     .filter(({ role, online }) => role === 'server' && online)
     .map(({ id, hostname }) => ({ instanceId: id, name: hostname }))
@@ -30,7 +30,7 @@ const replaces = (machine: CheckedMachine, { hostname, role, tags }: RegisteredM
  * @throws UserError if such a registration may belong to another machine, which has the only data
  */
 export async function deregisterReplaced(
-  context: Context,
+  context: ResolvedContext,
   machines: readonly CheckedMachine[],
 ): Promise<void> {
   const { aws, changes, log } = context
@@ -40,7 +40,7 @@ export async function deregisterReplaced(
   )
   const server = stale.find(({ role, tags }) => role === 'server' && tags[tagKeys.index])
   const hasData = machines.some(({ role, facts }) => role === 'server' && facts.node)
-  if (server && changes?.progress === 'started' && !hasData)
+  if (server && changes.progress === 'started' && !hasData)
     throw new UserError(
       `the server ${server.hostname} (${server.id}) is offline, and may have the only copy of the cluster’s data. The machine that has joined under its name has none`,
       {

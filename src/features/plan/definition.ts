@@ -1,7 +1,7 @@
-import { inputs } from '../../decisions/settings/inputs.ts'
 import { defineOperation } from '../../entry/define-operation.ts'
 import { confirmTtlInput, inputsOf } from '../../entry/inputs-of.ts'
 import { costOutput } from '../../entry/outputs.ts'
+import { inputs } from '../../settings/table/inputs.ts'
 
 export const plan = defineOperation({
   id: 'plan',

@@ -1,6 +1,6 @@
 import type { Choice } from '../../actions/provision-nodes/choose-machines.ts'
 import { balancers } from '../../actions/teardown/balancer-leftovers.ts'
-import type { Context } from '../../context/context.ts'
+import type { Context, ResolvedContext } from '../../context/context.ts'
 import { ownership } from '../../context/ownership.ts'
 import { machineRequests } from '../../decisions/machines/plan.ts'
 import { HOURS_A_MONTH } from '../../decisions/price/price.ts'
@@ -30,13 +30,13 @@ export type Estimate = { readonly cost: Cost } | { readonly unknown: string; rea
  * The cost of the cluster after this run, from now until `expires-at`, by AWS's price list. The user's own machines cost nothing per hour. Never throws.
  * @param chosen network and images, when they are known already
  */
-export async function estimateCost(context: Context, chosen?: Choice): Promise<Estimate> {
+export async function estimateCost(context: ResolvedContext, chosen?: Choice): Promise<Estimate> {
   const { aws, clock, spec } = context
   if (!sourceFor(spec).isCharged) return { cost: costOf([], 0) }
   return withPriceList(aws.region, async (price) => {
     const [nodes, expiresAt, dataGib] = await Promise.all([
       context.nodes(),
-      context.changes?.expiresAt ?? ownership(context).then((owner) => owner.expiresAt),
+      context.changes.expiresAt ?? ownership(context).then((owner) => owner.expiresAt),
       dataDisksGib(context, chosen),
     ])
     const machines = machinesByType(nodes, machineRequests(spec))

@@ -7,7 +7,7 @@ import { exceededQuotas, planQuotas, type Quotas } from '../../actions/provision
 import { planResources } from '../../actions/provision-nodes/plan-resources.ts'
 import { countRules } from '../../actions/provision-nodes/plan-rules.ts'
 import { quotaError } from '../../actions/provision-nodes/preflight.ts'
-import type { Context } from '../../context/context.ts'
+import type { ResolvedContext } from '../../context/context.ts'
 import { ownership } from '../../context/ownership.ts'
 import { type ExpectedTime, expectedTime } from '../../decisions/failures/expected-time.ts'
 import { missingResources } from '../../decisions/machines/new-resources.ts'
@@ -63,7 +63,7 @@ export interface ClusterPlan {
  * Finds out what exists and what a run would add. Creates and changes nothing.
  * @throws UserError with every invalid setting, as the run itself would
  */
-export async function planCluster(context: Context): Promise<ClusterPlan> {
+export async function planCluster(context: ResolvedContext): Promise<ClusterPlan> {
   const { spec, aws } = context
   lifecycleFor(spec).assertPlannable?.()
   const choice = await chooseMachines(context)
@@ -95,14 +95,14 @@ export async function planCluster(context: Context): Promise<ClusterPlan> {
     rke2Version: choice.rke2Version,
     images: choice.pools.map(({ group, imageFound }) => ({ pool: group ?? 'servers', ...imageFound })),
     vpc: network.vpcId,
-    expiresAt: timeTag(context.changes?.expiresAt ?? owner.expiresAt),
+    expiresAt: timeTag(context.changes.expiresAt ?? owner.expiresAt),
     time: expectedTime({
       servers: spec.servers,
       serial: spec.join === 'serial',
       balanced: spec.balancer === 'nlb',
     }),
     resources: resources.map(toPlanRow),
-    ciliumChanges: context.changes?.cilium ?? [],
+    ciliumChanges: context.changes.cilium,
     rights: withoutRefuted(simulated, calls),
     launches,
     zones: spread(

@@ -1,11 +1,8 @@
 import { join } from 'node:path'
 import { statesOf } from '../../actions/join-servers/join-servers.ts'
-import type { Context } from '../../context/context.ts'
+import type { Context, OpenedContext, ResolvedContext } from '../../context/context.ts'
 import { openContext } from '../../context/open-context.ts'
-import { type Requested, readRequest } from '../../context/read-spec.ts'
 import { joinPlan } from '../../decisions/machines/join-plan.ts'
-import { describeUnapplied } from '../../decisions/settings/desired-settings.ts'
-import { inputsFor } from '../../decisions/settings/inputs.ts'
 import type { ClusterNode } from '../../decisions/state/nodes.ts'
 import { numbered, type Plan, planOperation } from '../../operations/operation.ts'
 import type { CostOutput } from '../../operations/outputs.ts'
@@ -22,6 +19,10 @@ import { silentLog } from '../../runtime/log.ts'
 import { plain } from '../../runtime/markdown-table.ts'
 import { formatNames } from '../../runtime/name-ranges.ts'
 import { writeTextFile } from '../../runtime/write-fault.ts'
+import { readRequest } from '../../settings/read-request.ts'
+import { describeUnapplied } from '../../settings/resolve/desired-settings.ts'
+import type { Requested } from '../../settings/resolve/request.ts'
+import { inputsFor } from '../../settings/table/inputs.ts'
 import { scalePlanner } from '../scale/scale.ts'
 import { upgradePlanner } from '../upgrade/upgrade.ts'
 import { planCluster } from './plan-cluster.ts'
@@ -39,7 +40,7 @@ export async function runPlan(
   const { context } = await planOperation(previewPlanner, opened, { options: {}, requested })
   const planned = await planCluster(context)
   const commands = await planSteps({ ...opened, log: silentLog }, context, requested)
-  const { unapplied = [], expiresAt, formerExpiry } = context.changes ?? {}
+  const { unapplied, expiresAt, formerExpiry } = context.changes
   const movesEnd = expiresAt !== undefined && expiresAt !== formerExpiry && planned.exists
   const path = join(io.tempDirectory, `plan-${planned.cluster}.json`)
   await writeTextFile(path, `${JSON.stringify({ ...planned, unapplied, movesEnd, commands }, null, 2)}\n`)
@@ -72,7 +73,11 @@ interface PlannedSteps {
 }
 
 /** The steps of each command that has something to do for these settings. @param context the context of `up` */
-async function planSteps(opened: Context, context: Context, { chosen }: Requested): Promise<PlannedSteps[]> {
+async function planSteps(
+  opened: OpenedContext,
+  context: ResolvedContext,
+  { chosen }: Requested,
+): Promise<PlannedSteps[]> {
   if (!(await context.nodes()).servers.length) return []
   const version = context.spec.rke2Version
   const stepsOf = async (name: 'scale' | 'upgrade') => {
@@ -97,7 +102,7 @@ async function planSteps(opened: Context, context: Context, { chosen }: Requeste
   }
   const commands: PlannedSteps['command'][] = ['up']
   if (['servers', 'agents', 'node-groups'].some((name) => name in chosen)) commands.push('scale')
-  if (version || context.changes?.pending.length) commands.push('upgrade')
+  if (version || context.changes.pending.length) commands.push('upgrade')
   const all = await Promise.all(commands.map(attempt))
   context.signal.throwIfAborted()
   return all.filter(({ steps, fault }) => steps.length || fault)

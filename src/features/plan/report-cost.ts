@@ -1,4 +1,4 @@
-import type { Context } from '../../context/context.ts'
+import type { ResolvedContext } from '../../context/context.ts'
 import { HOURS_A_MONTH, usdText } from '../../decisions/price/price.ts'
 import type { CostIo } from '../../operations/outputs.ts'
 import { currentCloud } from '../../platform/aws/cloud.ts'
@@ -29,7 +29,7 @@ export function reportCost(estimate: Estimate, { log, output }: CostIo): void {
 }
 
 /** Estimates the cost and reports it. Never throws. */
-export const estimateAndReportCost = async (context: Context, io: CostIo): Promise<void> =>
+export const estimateAndReportCost = async (context: ResolvedContext, io: CostIo): Promise<void> =>
   currentCloud().hasPrices
     ? reportCost(await estimateCost(context), io)
     : io.output('cost-estimate-usd', usdText(0))

@@ -1,4 +1,4 @@
-import type { Context } from '../../context/context.ts'
+import type { ResolvedContext } from '../../context/context.ts'
 import { clusterPlace } from '../../context/open-context.ts'
 import { ownerTags } from '../../context/ownership.ts'
 import type { PolicyRole } from '../../decisions/permissions/permission.ts'
@@ -23,13 +23,13 @@ export type SimulatedRights =
 // IAM throttles its simulator at a low rate.
 const CONCURRENCY = 4
 
-const withoutWaiting = (context: Context): Context => ({
+const withoutWaiting = (context: ResolvedContext): ResolvedContext => ({
   ...context,
   aws: skipOutages(context.aws, ['iam', 'sts']),
 })
 
 /** Never throws: `unknown` says why the simulator could not be used. */
-export async function simulateRights(given: Context): Promise<SimulatedRights> {
+export async function simulateRights(given: ResolvedContext): Promise<SimulatedRights> {
   const context = withoutWaiting(given)
   const { aws, spec } = context
   try {
@@ -65,7 +65,7 @@ export async function simulateRights(given: Context): Promise<SimulatedRights> {
 }
 
 /** `source` is the user or role whose policies apply; undefined for the root user. */
-async function findCaller(context: Context) {
+async function findCaller(context: ResolvedContext) {
   const { aws, spec } = context
   const { arn } = await callerIdentity(aws.sts)
   const caller = policySource(arn)
@@ -75,7 +75,7 @@ async function findCaller(context: Context) {
 }
 
 /** Whether the caller is known to be allowed to create a role without a permissions boundary. Never throws. */
-export async function createsUnboundedRoles(given: Context): Promise<boolean> {
+export async function createsUnboundedRoles(given: ResolvedContext): Promise<boolean> {
   const context = withoutWaiting(given)
   try {
     const { arn, source, place } = await findCaller(context)

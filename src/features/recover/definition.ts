@@ -1,8 +1,8 @@
 import { verifyInputs } from '../../actions/verify-ha/verify-inputs.ts'
-import { inputsFor } from '../../decisions/settings/inputs.ts'
 import { defineOperation, endJob } from '../../entry/define-operation.ts'
 import { confirmInput, dryRunInput, inputsOf } from '../../entry/inputs-of.ts'
 import { clusterOutputs, reportOutputs } from '../../entry/outputs.ts'
+import { inputsFor } from '../../settings/table/inputs.ts'
 
 /** Brings back a cluster that has lost its quorum for good. */
 export const recover = defineOperation({

@@ -1,5 +1,5 @@
 import type { VerifyInputs } from '../../actions/verify-ha/verify-inputs.ts'
-import type { Context } from '../../context/context.ts'
+import type { ResolvedContext } from '../../context/context.ts'
 import { permitRecovery } from '../../context/destroy.ts'
 import { runPhase, runPhases } from '../../context/phase.ts'
 import { withRunningVersions } from '../../context/running-versions.ts'
@@ -34,12 +34,9 @@ export async function runRecover(inputs: RecoverInputs, io: ActionIo): Promise<v
   const { confirm, confirmedSteps, 'dry-run': dryRun } = inputs
   const recover: Operation<RecoverInputs, Plan & { recovery: RecoveryPlan; lacksQuota: boolean }> = {
     name: 'recover',
+    intent: 'recover',
     finishes: ['removal'],
     tolerates: ['creation', 'drill', 'settings'],
-    reportsSteps: true,
-    mayLackSettings: true,
-    mayLackQuorum: true,
-    repairsRoles: Boolean(confirm),
     async plan(context) {
       const plan = await runPhase('recover', context, planRecovery)
       const { notes, steps } = plan
@@ -81,7 +78,7 @@ export async function runRecover(inputs: RecoverInputs, io: ActionIo): Promise<v
 }
 
 /** @throws UserError if the quorum can come back, or it is unknown where the newest data are */
-async function planRecovery(context: Context) {
+async function planRecovery(context: ResolvedContext) {
   context.log.info('checking the data on every server')
   const survey = await surveyServers(context)
   const recovery = recoveryPlan(survey)

@@ -1,6 +1,6 @@
 import { chooseMachines } from '../../actions/provision-nodes/choose-machines.ts'
 import { describeQuota, findExceededQuotas, quotaError } from '../../actions/provision-nodes/preflight.ts'
-import type { Context } from '../../context/context.ts'
+import type { ResolvedContext } from '../../context/context.ts'
 import { lookUpCluster } from '../../context/open-context.ts'
 import type { QuotaUse } from '../../decisions/machines/quota.ts'
 import { optionalClients } from '../../platform/aws/call-options.ts'
@@ -12,7 +12,7 @@ import { step } from '../../runtime/next-step.ts'
 // The quorum needs no new machine, so neither a quota nor the attempt to read one may keep a cluster from getting it back.
 
 /** The quotas that would refuse the replacements of lost machines, as far as that can be found out at once. */
-export async function findReplacementQuotas(given: Context): Promise<readonly QuotaUse[]> {
+export async function findReplacementQuotas(given: ResolvedContext): Promise<readonly QuotaUse[]> {
   if (!sourceFor(given.spec).isCharged) return []
   const aws = optionalClients(given.aws)
   const context = { ...given, ...lookUpCluster(aws, given.spec.clusterName), aws, log: silentLog }
@@ -29,7 +29,7 @@ export const describeReplacementQuota = (quota: QuotaUse): string =>
   `lost machines can’t be replaced until the quota ${quota.code} has room. ${describeQuota(quota)}. The quorum does not depend on that`
 
 /** For a cluster that has its quorum. @throws UserError if a quota still refuses the replacements */
-export async function assertReplaceable(context: Context): Promise<void> {
+export async function assertReplaceable(context: ResolvedContext): Promise<void> {
   const exceeded = await findReplacementQuotas(context)
   if (exceeded.length)
     throw quotaError(

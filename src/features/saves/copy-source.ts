@@ -1,8 +1,6 @@
-import type { Context } from '../../context/context.ts'
+import type { Context, OpenedContext } from '../../context/context.ts'
 import type { Copy } from '../../context/copy.ts'
 import { readTokens, warnAboutSharedToken, writeTokens } from '../../context/token-secret.ts'
-import type { KnownSettings } from '../../decisions/settings/kept-settings.ts'
-import { settingsError } from '../../decisions/settings/settings.ts'
 import { names } from '../../decisions/state/names.ts'
 import { type Tags, timeTag } from '../../decisions/state/tags.ts'
 import { contains, overlap } from '../../decisions/values/cidr.ts'
@@ -11,8 +9,10 @@ import { findOwnVpc } from '../../platform/aws/own-vpc.ts'
 import { readSecret, replaceSecret, writeSecret } from '../../platform/aws/parameters.ts'
 import { UserError } from '../../runtime/errors.ts'
 import { step } from '../../runtime/next-step.ts'
+import { copyFaults } from '../../settings/resolve/copy-settings.ts'
+import type { KnownSettings } from '../../settings/stored/kept-settings.ts'
+import { type Settings, settingsError } from '../../settings/table/settings.ts'
 import { loadedImages } from '../container-images/image-lists.ts'
-import { copyFaults } from './copy-settings.ts'
 import { describeLaunch } from './launch-copy.ts'
 import { type CopySource, newestSave, parseSaveId, type Save, savedImageName } from './saved-cluster.ts'
 import { findSaves, readLayout } from './saves.ts'
@@ -23,11 +23,12 @@ import { findSaves, readLayout } from './saves.ts'
  * @throws UserError if there is no such save, or the chosen settings don't fit it
  */
 export async function findCopySource(
-  context: Context,
+  context: OpenedContext,
   chosen: KnownSettings,
   kept: KnownSettings | undefined,
 ): Promise<Copy | undefined> {
-  const save = await (kept ? interruptedSave(context, kept) : requestedSave(context))
+  const { from }: Partial<Settings> = chosen
+  const save = await (kept ? interruptedSave(context, from, kept) : requestedSave(context, from))
   if (!save) return undefined
   const source = await readSource(context, save)
   const faults = copyFaults(chosen, source)
@@ -38,7 +39,10 @@ export async function findCopySource(
 
 const SAVE_AGAIN = 'Save a cluster under this name: actions/save/README.md.'
 
-async function requestedSave({ aws, clock, spec: { from } }: Context): Promise<Save | undefined> {
+async function requestedSave(
+  { aws, clock }: OpenedContext,
+  from: string | undefined,
+): Promise<Save | undefined> {
   if (!from) return undefined
   const save = newestSave(await findSaves(aws, from), from)
   // A sweep may delete an expired save at any moment.
@@ -58,8 +62,12 @@ async function requestedSave({ aws, clock, spec: { from } }: Context): Promise<S
 }
 
 /** All machines must come from the same save, even if there is a newer one by now. */
-async function interruptedSave({ aws, spec }: Context, kept: KnownSettings): Promise<Save | undefined> {
-  const { clusterName: cluster, from } = spec
+async function interruptedSave(
+  { aws, spec }: OpenedContext,
+  from: string | undefined,
+  kept: KnownSettings,
+): Promise<Save | undefined> {
+  const { clusterName: cluster } = spec
   if (from && from !== kept['from'])
     throw new UserError(`from: ${cluster} already exists and is not a copy of ${from}`, {
       code: 'cluster-exists',
@@ -77,7 +85,7 @@ async function interruptedSave({ aws, spec }: Context, kept: KnownSettings): Pro
 
 const startOver = () => `To start over, run ${step('teardown')} first.`
 
-async function readSource({ aws }: Context, save: Save): Promise<CopySource> {
+async function readSource({ aws }: OpenedContext, save: Save): Promise<CopySource> {
   const broken = (what: string) =>
     new UserError(`from: ${save.id} can’t be used: ${what}`, { code: 'save-broken', hint: SAVE_AGAIN })
   const layout = await readLayout(aws, save.id)
@@ -90,7 +98,7 @@ async function readSource({ aws }: Context, save: Save): Promise<CopySource> {
   return { ...save, ...layout, machines }
 }
 
-async function assertSameSubnets({ aws, spec }: Context, { id, subnets }: CopySource): Promise<void> {
+async function assertSameSubnets({ aws, spec }: OpenedContext, { id, subnets }: CopySource): Promise<void> {
   const vpc = await findOwnVpc(aws.ec2, spec.clusterName)
   if (!vpc) return
   const fits = subnets.every(

@@ -1,8 +1,8 @@
-import { inputs, inputsFor } from '../../decisions/settings/inputs.ts'
 import { choice, duration } from '../../decisions/values/values.ts'
 import { defineOperation } from '../../entry/define-operation.ts'
 import { inputsOf } from '../../entry/inputs-of.ts'
 import { step } from '../../runtime/next-step.ts'
+import { inputs, inputsFor } from '../../settings/table/inputs.ts'
 
 export const save = defineOperation({
   id: 'save',

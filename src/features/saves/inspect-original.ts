@@ -1,7 +1,6 @@
 import { assertStoppable } from '../../actions/provision-nodes/switch-machines.ts'
-import type { Context } from '../../context/context.ts'
+import type { Context, ResolvedContext } from '../../context/context.ts'
 import { readTokens } from '../../context/token-secret.ts'
-import { parseStored, settingsText } from '../../decisions/settings/kept-settings.ts'
 import { names } from '../../decisions/state/names.ts'
 import {
   allNodes,
@@ -16,7 +15,8 @@ import { volumesBy } from '../../platform/aws/leftovers.ts'
 import { findNetwork } from '../../platform/aws/network.ts'
 import { answersOf } from '../../platform/nodes/node-failure.ts'
 import { UserError } from '../../runtime/errors.ts'
-import { settingsForCopies } from './copy-settings.ts'
+import { settingsForCopies } from '../../settings/resolve/copy-settings.ts'
+import { parseStored, settingsText } from '../../settings/stored/kept-settings.ts'
 import {
   type Belongings,
   belongingFaults,
@@ -32,7 +32,7 @@ import type { SavedLayout } from './saved-cluster.ts'
  * @throws UserError with all that can't be copied
  */
 export async function inspectOriginal(
-  context: Context,
+  context: ResolvedContext,
   nodes: ClusterNodes,
   name: string,
 ): Promise<SavedLayout> {
@@ -67,7 +67,7 @@ export async function inspectOriginal(
     rke2Version: all[0]?.rke2Version ?? '',
     nodePrefix: nodePrefixOf(spec.clusterName, nodes),
     settings: settingsText(
-      settingsForCopies(parseStored(changes?.after).settings, { from: name, 'vpc-cidr': range }),
+      settingsForCopies(parseStored(changes.after).settings, { from: name, 'vpc-cidr': range }),
     ),
     subnets: subnets.map(({ zone, cidr }) => ({ zone, cidr })),
     machines: all.map(({ role, index, group, privateIp, zone }) => ({ role, index, group, privateIp, zone })),

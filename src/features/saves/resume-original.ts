@@ -1,5 +1,5 @@
 import { startMachines } from '../../actions/provision-nodes/switch-machines.ts'
-import type { Context } from '../../context/context.ts'
+import type { Context, ResolvedContext } from '../../context/context.ts'
 import { deleteSaveIfFailed } from '../../context/destroy.ts'
 import { awaitWithinTimeout } from '../../context/retry-until-visible.ts'
 import { allNodes, type ClusterNodes, idsOf, nodeNamesOf } from '../../decisions/state/nodes.ts'
@@ -23,7 +23,7 @@ const saveOf = (nodes: ClusterNodes): SaveRef | undefined =>
   parseSaveId(allNodes(nodes).find(({ saving }) => saving)?.saving)
 
 /** Starts the cluster again after a save, wherever the save ended, unless it runs already. A save that can't become complete is deleted. */
-export async function resumeOriginal(context: Context, save: SaveRef): Promise<void> {
+export async function resumeOriginal(context: ResolvedContext, save: SaveRef): Promise<void> {
   const { aws, log, signal, spec } = context
   const nodes = await context.nodes()
   const all = allNodes(nodes)
@@ -59,7 +59,7 @@ async function discardFailed(context: Context, ref: SaveRef): Promise<void> {
 }
 
 /** Does nothing unless a save has left the cluster stopped. */
-export async function undoInterruptedSave(context: Context): Promise<void> {
+export async function undoInterruptedSave(context: ResolvedContext): Promise<void> {
   const save = saveOf(await context.nodes())
   if (!save) return
   context.log.warning(
@@ -72,7 +72,11 @@ export async function undoInterruptedSave(context: Context): Promise<void> {
  * Lets RKE2 start on all machines at once after a save, as one server of three has no quorum, and waits for the servers.
  * @returns when the last pod was removed, in seconds since the epoch; 0 if some were not
  */
-export async function resumeNodes(context: Context, nodes: ClusterNodes, id: string): Promise<number> {
+export async function resumeNodes(
+  context: ResolvedContext,
+  nodes: ClusterNodes,
+  id: string,
+): Promise<number> {
   const answers = answersOf(await context.runner.run(resumeNode(id), allNodes(nodes)))
   const times = answers.map(({ pausedAt }) => pausedAt)
   await runForEach(context, nodes.servers, (serverContext, server) => awaitJoined(serverContext, server))
@@ -81,7 +85,11 @@ export async function resumeNodes(context: Context, nodes: ClusterNodes, id: str
 }
 
 /** Waits until each node has sent a heartbeat after `since`, and the pods that were ready before the save are ready again. */
-export async function awaitNodesAndPods(context: Context, nodes: ClusterNodes, since: number): Promise<void> {
+export async function awaitNodesAndPods(
+  context: ResolvedContext,
+  nodes: ClusterNodes,
+  since: number,
+): Promise<void> {
   const { log } = context
   const { servers, agents } = nodes
   const names = nodeNamesOf(allNodes(nodes))

@@ -1,5 +1,5 @@
 import { stopMachines } from '../../actions/provision-nodes/switch-machines.ts'
-import type { Context } from '../../context/context.ts'
+import type { Context, ResolvedContext } from '../../context/context.ts'
 import { ownership } from '../../context/ownership.ts'
 import { withRunningVersions } from '../../context/running-versions.ts'
 import { readTokens, writeTokens } from '../../context/token-secret.ts'
@@ -67,7 +67,10 @@ class StillPending extends UserError {}
  * Makes an image of each machine, and waits until all are available. Continues a save that was interrupted.
  * @throws UserError when the cluster can't be saved, or the save fails: then the cluster runs again
  */
-export async function saveCluster(context: Context, { name, lifetime, restart }: SaveRequest): Promise<Save> {
+export async function saveCluster(
+  context: ResolvedContext,
+  { name, lifetime, restart }: SaveRequest,
+): Promise<Save> {
   const stopped = await findStoppedSave(context, name)
   if (!stopped) await undoInterruptedSave(context)
   // A pending save is never resumed before a deletion, which would lose what the cluster has written since.
@@ -108,7 +111,7 @@ async function findPendingSave(context: Context, name: string): Promise<Begun | 
   return layout && (await hasToken(context.aws, save)) ? { ...save, layout, nodes } : undefined
 }
 
-async function beginSave(context: Context, name: string): Promise<Begun> {
+async function beginSave(context: ResolvedContext, name: string): Promise<Begun> {
   const { aws, clock, spec } = context
   const found = await (await withRunningVersions(context)).nodes()
   const nodes = allNodes(found)
@@ -136,13 +139,13 @@ const saveTags = ({ spec }: Context, { id, savedAt, layout }: Begun, lifetime: n
 })
 
 /** A save belongs to the repository of its original, also if a guest makes it. */
-async function creatorTags(context: Context): Promise<Tags> {
+async function creatorTags(context: ResolvedContext): Promise<Tags> {
   const owner = await ownership(context)
   const { run, repository } = runRepository(owner) ? owner : { ...context.run, run: context.run.id }
   return { [tagKeys.run]: run, [tagKeys.repository]: repository }
 }
 
-async function pauseCluster(context: Context, { id, nodes, layout, tags }: Saving): Promise<void> {
+async function pauseCluster(context: ResolvedContext, { id, nodes, layout, tags }: Saving): Promise<void> {
   const { aws, log, runner, spec } = context
   const containerImages = (await readImages(context)).map(({ archive: _, ...image }) => image)
   if (spec.registries)

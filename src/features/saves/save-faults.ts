@@ -1,11 +1,11 @@
 import * as z from 'zod'
 import type { PlannedSubnet } from '../../decisions/network/own-vpc.ts'
-import type { ClusterSpec } from '../../decisions/settings/spec.ts'
-import { isIsolated } from '../../decisions/settings/spec.ts'
 import type { ClusterNodes } from '../../decisions/state/nodes.ts'
 import { contains, prefixLength } from '../../decisions/values/cidr.ts'
 import { step } from '../../runtime/next-step.ts'
 import { pluralize } from '../../runtime/pluralize.ts'
+import type { ClusterSpec } from '../../settings/table/spec.ts'
+import { isIsolated } from '../../settings/table/spec.ts'
 
 // One command reaches this many machines at the same time.
 const MAX_MACHINES = 50

@@ -1,9 +1,7 @@
 import { warnAboutRemains } from '../../actions/teardown/remains.ts'
 import { assertDeletable, teardown } from '../../actions/teardown/teardown.ts'
 import { namedOwner } from '../../context/assert-owner.ts'
-import type { Context } from '../../context/context.ts'
-import { readRequest } from '../../context/read-spec.ts'
-import { resolveSettings } from '../../context/resolve-settings.ts'
+import type { Context, ResolvedContext } from '../../context/context.ts'
 import type { TeardownContext } from '../../context/teardown-context.ts'
 import { endOf, neverExpires } from '../../decisions/state/expiry.ts'
 import { foreignOwner } from '../../decisions/state/owner.ts'
@@ -17,6 +15,8 @@ import { firstLineOf, JobFailure, UserError } from '../../runtime/errors.ts'
 import { OUTCOME } from '../../runtime/events.ts'
 import { NOT_GIVEN, type Parsed } from '../../runtime/inputs.ts'
 import { settingOf, step } from '../../runtime/next-step.ts'
+import { readRequest } from '../../settings/read-request.ts'
+import { resolveSettings } from '../../settings/resolve-settings.ts'
 import { undoInterruptedSave } from './resume-original.ts'
 import { findSaveOfDeleted, saveCluster } from './save-cluster.ts'
 import { lifetimeAfter, newestSave } from './saved-cluster.ts'
@@ -36,12 +36,9 @@ type SaveInputs = SaveActionInputs & { readonly isTtlGiven: boolean }
 
 const save: Operation<SaveInputs, Plan, SaveOutput> = {
   name: 'save',
+  intent: 'save',
   finishes: ['save'],
   tolerates: ['settings'],
-  // An earlier run may have saved the cluster, and been interrupted while deleting it.
-  mayBeMissing: true,
-  reportsCluster: false,
-  keepsRoles: true,
   async plan(context, inputs) {
     await assertReplaceable(context, inputs.as)
     if (inputs.then === 'delete') await assertDeletable(deletionOf(context))
@@ -72,13 +69,17 @@ export function runSave(inputs: SaveActionInputs, io: ActionIo<SaveOutput>): Pro
 }
 
 /** After `then: delete` the save is the only copy, so it keeps the data as long as the cluster would have. In seconds. */
-function defaultLifetime({ changes, clock }: Context, { then, ttl }: SaveInputs): number {
-  const end = then === 'delete' && changes && endOf(changes.view)
+function defaultLifetime({ changes, clock }: ResolvedContext, { then, ttl }: SaveInputs): number {
+  const end = then === 'delete' && endOf(changes.view)
   // Without protection, only a cluster in a local cloud has no end, and its saves go with that cloud.
   return end && !neverExpires(end) ? Math.max(ttl, Math.ceil((end - clock.now()) / 1000)) : ttl
 }
 
-async function saveThen(context: Context, inputs: SaveInputs, io: ActionIo<SaveOutput>): Promise<void> {
+async function saveThen(
+  context: ResolvedContext,
+  inputs: SaveInputs,
+  io: ActionIo<SaveOutput>,
+): Promise<void> {
   const { as: name } = inputs
   const lifetime = inputs.isTtlGiven
     ? inputs.ttl
@@ -104,7 +105,7 @@ export const endSave = (io: ActionIo<string>, ended: EndedStep): Promise<void> =
   endJob(io, ended, async ({ clusterName: cluster, awsRegion, timeout }) => {
     const { spec, requested } = readRequest({ 'cluster-name': cluster, 'aws-region': awsRegion, timeout })
     await withClusterLease(spec, { ...io, log: io.log.scoped('save') }, async (context) =>
-      undoInterruptedSave(await resolveSettings(context, requested, { creates: false })),
+      undoInterruptedSave(await resolveSettings(context, requested, 'save')),
     ).catch((cause: unknown) => {
       throw new JobFailure(`${cluster} may still be stopped: ${firstLineOf(cause)}`, {
         code: 'cluster-not-resumed',

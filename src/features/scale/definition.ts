@@ -1,10 +1,10 @@
 import { verifyInputs } from '../../actions/verify-ha/verify-inputs.ts'
-import { inputs, inputsFor } from '../../decisions/settings/inputs.ts'
 import { duration } from '../../decisions/values/values.ts'
 import { RESUME } from '../../entry/cli/cancel.ts'
 import { defineOperation, endJob, runInFrame } from '../../entry/define-operation.ts'
 import { confirmInput, dryRunInput, inputsOf } from '../../entry/inputs-of.ts'
 import { clusterOutputs, reportOutputs } from '../../entry/outputs.ts'
+import { inputs, inputsFor } from '../../settings/table/inputs.ts'
 import { changeLimitInputs } from '../drills/change-limits.ts'
 import { trafficInputs } from '../drills/traffic-inputs.ts'
 

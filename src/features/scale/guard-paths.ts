@@ -10,8 +10,8 @@ import { type Check, pass, type Verdict, warn } from '../../actions/verify-ha/ch
 import type { Finding } from '../../actions/verify-ha/report/report.ts'
 import { verifyWith } from '../../actions/verify-ha/verify-cluster.ts'
 import type { Context } from '../../context/context.ts'
-import { isIsolated } from '../../decisions/settings/spec.ts'
 import { allNodes, type ClusterNode, clusterNodes } from '../../decisions/state/nodes.ts'
+import { isIsolated } from '../../settings/table/spec.ts'
 import { failedBefore } from './former-failures.ts'
 
 const SETTLE_SECONDS = 60

@@ -1,5 +1,5 @@
-import { agentGroups } from '../../decisions/settings/agent-groups.ts'
-import type { ClusterSpec } from '../../decisions/settings/spec.ts'
+import type { ClusterSpec } from '../../settings/table/spec.ts'
+import { agentGroups } from '../../settings/values/agent-groups.ts'
 import { volumeName, volumesOn } from '../drain/local-volumes.ts'
 import { type EvictionCause, type EvictionObstacle, findObstacles } from '../drain/obstacles.ts'
 import type { KubeNode, Placement } from '../drain/placement.ts'

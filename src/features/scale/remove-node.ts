@@ -1,4 +1,4 @@
-import type { Context } from '../../context/context.ts'
+import type { ResolvedContext } from '../../context/context.ts'
 import { permitRemoval } from '../../context/destroy.ts'
 import { ownerTags } from '../../context/ownership.ts'
 import type { ClusterNode } from '../../decisions/state/nodes.ts'
@@ -26,7 +26,11 @@ interface NodeRemoval extends RemovalTerms {
  * another run finishes it after an interruption.
  * @throws UserError at the first step that fails. What follows has not happened then
  */
-export async function removeNode(context: Context, node: ClusterNode, removal: NodeRemoval): Promise<void> {
+export async function removeNode(
+  context: ResolvedContext,
+  node: ClusterNode,
+  removal: NodeRemoval,
+): Promise<void> {
   const { runner, log } = context
   const { staying, isUp } = removal
   const [readyServer] = staying
@@ -53,7 +57,7 @@ export async function removeNode(context: Context, node: ClusterNode, removal: N
 }
 
 async function leaveBalancer(
-  context: Context,
+  context: ResolvedContext,
   node: ClusterNode,
   { staying, isUp }: NodeRemoval,
 ): Promise<void> {

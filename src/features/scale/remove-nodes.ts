@@ -1,10 +1,7 @@
-import type { Context } from '../../context/context.ts'
+import type { Context, ResolvedContext } from '../../context/context.ts'
 import { permitRemoval, reasonToRemove } from '../../context/destroy.ts'
 import type { Phase } from '../../context/phase.ts'
-import { storeSettings } from '../../context/resolve-settings.ts'
 import { machineRequests } from '../../decisions/machines/plan.ts'
-import { describeGroupChoice, omittedGroups } from '../../decisions/settings/group-changes.ts'
-import { parseSettings } from '../../decisions/settings/kept-settings.ts'
 import {
   allNodes,
   type ClusterNode,
@@ -25,6 +22,9 @@ import { progressOf } from '../../runtime/events.ts'
 import { formatNames } from '../../runtime/name-ranges.ts'
 import { step, thisStep } from '../../runtime/next-step.ts'
 import { waitFor } from '../../runtime/wait-for.ts'
+import { describeGroupChoice, omittedGroups } from '../../settings/resolve/group-changes.ts'
+import { storeSettings } from '../../settings/store-settings.ts'
+import { parseSettings } from '../../settings/stored/kept-settings.ts'
 import { uncordonNodes } from '../drain/drain-node.ts'
 import { findLeader } from '../drain/drain-scripts.ts'
 import { type Placement, UNKNOWN_PLACEMENT } from '../drain/placement.ts'
@@ -51,7 +51,7 @@ export interface CheckedPlan extends ScalePlan {
 }
 
 /** What a run with these settings adds and removes. Changes nothing. @throws UserError if pods would have no node */
-export async function planScale(context: Context): Promise<CheckedPlan> {
+export async function planScale(context: ResolvedContext): Promise<CheckedPlan> {
   const [nodes, balancer] = await Promise.all([context.nodes(), context.balancer()])
   assertRoomForPods(context, nodes)
   const joining = launchedFor(context.spec, nodes)
@@ -102,11 +102,11 @@ export async function planScale(context: Context): Promise<CheckedPlan> {
 
 /** An agent would leave only because the run doesn't mention its group. */
 const omissionRisks = (
-  { changes }: Context,
+  { changes }: ResolvedContext,
   remove: readonly ClusterNode[],
   { agents }: ClusterNodes,
 ): Risk[] =>
-  omittedGroups(changes?.chosen ?? {}, agents).flatMap((group) => {
+  omittedGroups(changes.chosen, agents).flatMap((group) => {
     const leaving = remove.filter((node) => group.members.includes(node))
     if (!leaving.length) return []
     return {
@@ -129,10 +129,10 @@ function risksOf(
 }
 
 /** The servers of a cluster with agents have a taint, which stays without them. */
-export function assertRoomForPods(context: Context, { agents }: ClusterNodes): void {
+export function assertRoomForPods(context: ResolvedContext, { agents }: ClusterNodes): void {
   const { spec, changes } = context
   if (!agents.some((node) => reasonToRemove(context, node))) return
-  const { 'server-taints': taints } = parseSettings(changes?.stored ?? changes?.after ?? '{}')
+  const { 'server-taints': taints } = parseSettings(changes.stored ?? changes.after)
   if (spec.agents || !Array.isArray(taints) || !blocksPods(taints)) return
   throw new UserError(
     `agents: 0 leaves no node for pods, because the servers have the taint ${taints.join(', ')}`,
@@ -190,14 +190,14 @@ async function tidyNodes(context: Context, readyServer: ClusterNode): Promise<vo
 }
 
 /** Ends what an interrupted run has begun: a machine that was leaving can't simply stay. */
-export async function finishRemovals(context: Context): Promise<void> {
+export async function finishRemovals(context: ResolvedContext): Promise<void> {
   const { servers, agents } = await context.nodes()
   const leaving = [...agents, ...servers].filter((node) => node.leaving)
   await removeAll(context, leaving, { drainSeconds: DRAIN_SECONDS, confirmed: [] })
 }
 
 /** Stores the new size, which later runs and verifications expect. */
-async function storeSize(context: Context, removals: readonly ClusterNode[]): Promise<void> {
+async function storeSize(context: ResolvedContext, removals: readonly ClusterNode[]): Promise<void> {
   const { spec } = context
   await storeSettings(context)
   const changed = allNodes(await context.nodes()).filter(
@@ -210,7 +210,7 @@ async function storeSize(context: Context, removals: readonly ClusterNode[]): Pr
 }
 
 async function removeAll(
-  context: Context,
+  context: ResolvedContext,
   removals: readonly ClusterNode[],
   terms: RemovalTerms,
 ): Promise<void> {

@@ -1,6 +1,6 @@
 import { type MachineRequest, nodesOf } from '../../decisions/machines/plan.ts'
-import type { ClusterSpec } from '../../decisions/settings/spec.ts'
 import type { ClusterNode, ClusterNodes, MachineCounts } from '../../decisions/state/nodes.ts'
+import type { ClusterSpec } from '../../settings/table/spec.ts'
 import { volumesOn } from '../drain/local-volumes.ts'
 import { findObstacles } from '../drain/obstacles.ts'
 import type { Placement } from '../drain/placement.ts'

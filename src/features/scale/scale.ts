@@ -1,10 +1,9 @@
 import { join } from 'node:path'
 import { installCilium } from '../../actions/install-cilium/install-cilium.ts'
 import type { ReportPaths } from '../../actions/verify-ha/publish-report.ts'
-import type { Context } from '../../context/context.ts'
+import type { Context, ResolvedContext } from '../../context/context.ts'
 import { runPhases } from '../../context/phase.ts'
 import { awaitWithinTimeout } from '../../context/retry-until-visible.ts'
-import { assertLaunchable } from '../../context/unknown-settings.ts'
 import { allNodes, type ClusterNode } from '../../decisions/state/nodes.ts'
 import type { Operation, Plan, Planner } from '../../operations/operation.ts'
 import { clusterPhases } from '../../operations/run-start.ts'
@@ -18,6 +17,7 @@ import type { Parsed } from '../../runtime/inputs.ts'
 import { firstLines, formatNames } from '../../runtime/name-ranges.ts'
 import { settingOf, step, thisStep } from '../../runtime/next-step.ts'
 import { pluralize } from '../../runtime/pluralize.ts'
+import { assertLaunchable } from '../../settings/unknown-settings.ts'
 import { passOnImages } from '../container-images/load-images.ts'
 import { volumeName, volumesOn } from '../drain/local-volumes.ts'
 import { isStarting, isUnmanaged, nodeNamed, type Placement } from '../drain/placement.ts'
@@ -35,8 +35,8 @@ type ScaleInputs = Parsed<
 
 export const scalePlanner: Planner<unknown, Plan & CheckedPlan> = {
   name: 'scale',
+  intent: 'scale',
   finishes: ['removal'],
-  confirmsRemovals: true,
   tolerates: ['drill', 'settings'],
   async plan(context) {
     const { clusterName } = context.spec
@@ -63,10 +63,9 @@ export const scalePlanner: Planner<unknown, Plan & CheckedPlan> = {
 /** Changes the size of a cluster. */
 export const scale: Operation<ScaleInputs, Plan & CheckedPlan> = {
   ...scalePlanner,
-  reportsSteps: true,
   work(plan, inputs, { log, tempDirectory }) {
     if (plan.risks.length && !inputs.confirm) throw unconfirmed(plan, String(inputs.given['cluster-name']))
-    const phases = [(context: Context) => scaleCluster(context, plan, inputs['drain-timeout'])]
+    const phases = [(context: ResolvedContext) => scaleCluster(context, plan, inputs['drain-timeout'])]
     if (plan.steps.length && !plan.readyServer)
       log.warning('no server is healthy, so the impact on users is not measured')
     if (!plan.steps.length || !plan.readyServer) return { phases, onSuccess: confirmProtection }
@@ -99,7 +98,11 @@ const unconfirmed = ({ risks }: CheckedPlan, cluster: string) =>
  * @param plan whose risks the user has confirmed
  * @throws UserError before anything changes, if machines can't leave now
  */
-export async function scaleCluster(context: Context, plan: CheckedPlan, drainSeconds: number): Promise<void> {
+export async function scaleCluster(
+  context: ResolvedContext,
+  plan: CheckedPlan,
+  drainSeconds: number,
+): Promise<void> {
   // With nothing to remove, a killed run may have launched a machine in the place of a lost one.
   const grows = isGrowing(plan) || !plan.remove.length
   // Adding machines also repairs the existing ones.
@@ -111,7 +114,7 @@ export async function scaleCluster(context: Context, plan: CheckedPlan, drainSec
   else assertRemovable(context, plan.faults)
   if (grows && plan.remove.length) await awaitNewNodes(context, plan)
   await runPhases([removeNodes({ drainSeconds, confirmed: plan.risks })], context)
-  if (!grows && context.changes?.cilium.length) await runPhases([installCilium], context)
+  if (!grows && context.changes.cilium.length) await runPhases([installCilium], context)
 }
 
 /** An agent that has joined takes pods only when Cilium runs there. */

@@ -1,5 +1,5 @@
-import { machineSettings } from '../../decisions/settings/machines.ts'
 import { text } from '../../decisions/values/values.ts'
+import { machineSettings } from '../../settings/table/machines.ts'
 import { BRANCH_PATTERN, BUCKET_PATTERN, DEFAULT_BRANCH, DEFAULT_BUCKET } from './template.ts'
 
 const whole = (pattern: string) => new RegExp(`^${pattern}$`)

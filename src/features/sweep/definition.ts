@@ -1,8 +1,8 @@
-import { inputs, inputsFor } from '../../decisions/settings/inputs.ts'
 import { list } from '../../decisions/values/values.ts'
 import { defineOperation } from '../../entry/define-operation.ts'
 import { dryRunInput, inputsOf } from '../../entry/inputs-of.ts'
 import { doubtfulOutput } from '../../entry/outputs.ts'
+import { inputs, inputsFor } from '../../settings/table/inputs.ts'
 
 export const sweep = defineOperation({
   id: 'sweep',

@@ -3,12 +3,12 @@ import { deletionOrder } from '../../actions/teardown/all-kinds.ts'
 import { type Found, formatCounts, namesByKind } from '../../actions/teardown/find-resources.ts'
 import { permitDeletion } from '../../context/destroy.ts'
 import { PULL_REQUEST_PREFIX } from '../../decisions/permissions/repository.ts'
-import { clusterName } from '../../decisions/settings/cluster-name.ts'
 import { type AgeLimit, isPastLimit } from '../../decisions/state/age-limit.ts'
 import { tagKeys } from '../../decisions/state/tags.ts'
 import { findOrigin } from '../../platform/aws/cluster-origin.ts'
 import { throwAll } from '../../runtime/errors.ts'
 import { listNames } from '../../runtime/name-ranges.ts'
+import { clusterName } from '../../settings/values/cluster-name.ts'
 import type { ImageContext } from '../machine-images/sweep-images.ts'
 
 /** Whether no cluster can have the name in a tag. Then somebody else has written the tag. */

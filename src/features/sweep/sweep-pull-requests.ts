@@ -1,6 +1,5 @@
 import { deleteOldBucket } from '../../context/destroy.ts'
 import { PULL_REQUEST_PREFIX } from '../../decisions/permissions/repository.ts'
-import { clusterName } from '../../decisions/settings/cluster-name.ts'
 import { type AgeLimit, endOfLimit } from '../../decisions/state/age-limit.ts'
 import { OWN_PATH } from '../../decisions/state/names.ts'
 import { listBuckets } from '../../platform/aws/cluster-bucket.ts'
@@ -8,6 +7,7 @@ import { deleteParameters, listParameters } from '../../platform/aws/parameters.
 import { surveyCluster } from '../../platform/aws/survey.ts'
 import { OUTCOME } from '../../runtime/events.ts'
 import { pluralize } from '../../runtime/pluralize.ts'
+import { clusterName } from '../../settings/values/cluster-name.ts'
 import type { StraysContext } from './sweep-roles.ts'
 
 type LimitedStraysContext = StraysContext & { readonly limit: AgeLimit }

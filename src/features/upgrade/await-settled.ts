@@ -1,4 +1,4 @@
-import type { Context } from '../../context/context.ts'
+import type { Context, ResolvedContext } from '../../context/context.ts'
 import { awaitWithinTimeout } from '../../context/retry-until-visible.ts'
 import { BACK_OFF_SECONDS, watchLasting } from '../../decisions/failures/back-off.ts'
 import { watchCrashes } from '../../decisions/failures/crash-loop.ts'
@@ -60,7 +60,7 @@ function waitOf({ spec, clock }: Context, what: string, readyServer: ClusterNode
  * @throws UserError with the node's log as soon as RKE2 keeps failing, else after `timeout`
  */
 export async function awaitNodesReady(
-  context: Context,
+  context: ResolvedContext,
   nodes: readonly ClusterNode[],
   { version, readyServer }: { version: string; readyServer: ClusterNode },
 ): Promise<void> {
@@ -77,7 +77,7 @@ export async function awaitNodesReady(
  * @param readyServer a server with the newest version, whose API is ready
  * @throws UserError as soon as a chart or Cilium keeps failing, else with what is missing after `timeout`
  */
-export async function awaitStable(context: Context, readyServer: ClusterNode): Promise<void> {
+export async function awaitStable(context: ResolvedContext, readyServer: ClusterNode): Promise<void> {
   const { servers } = await context.nodes()
   await allOf(servers.map((server) => awaitJoined(context, server)))
   let probes = 0
@@ -99,7 +99,7 @@ export async function awaitStillStable(context: Context, server: ClusterNode): P
 const RESTART_SECONDS = 180
 
 /** Waits for a server that an upgrade was restarting when it was killed. @throws UserError with the log of one that does not come back */
-export async function awaitRestarts(context: Context): Promise<void> {
+export async function awaitRestarts(context: ResolvedContext): Promise<void> {
   const probed = await probeServers(context, (await context.nodes()).servers)
   const starting = probed.filter(({ status }) => !isDown(status) && !(isUp(status) && status.voter))
   const spec = { ...context.spec, timeout: Math.min(context.spec.timeout, RESTART_SECONDS) }
@@ -107,7 +107,7 @@ export async function awaitRestarts(context: Context): Promise<void> {
     await allOf(starting.map(({ node }) => awaitJoined({ ...context, spec }, node)))
   } catch (error) {
     throwIfAwsTrouble(error)
-    if (context.signal.aborted || (context.changes?.formers.length ?? 1) < 2) throw error
+    if (context.signal.aborted || context.changes.formers.length < 2) throw error
     throw new AggregateError([
       error,
       new UserError('An interrupted upgrade was changing settings, which may be the cause.', {

@@ -1,11 +1,11 @@
 import * as z from 'zod'
 import { verifyInputs } from '../../actions/verify-ha/verify-inputs.ts'
-import { inputs, inputsFor } from '../../decisions/settings/inputs.ts'
 import { duration, flag } from '../../decisions/values/values.ts'
 import { RESUME } from '../../entry/cli/cancel.ts'
 import { defineOperation, endJob, runInFrame } from '../../entry/define-operation.ts'
 import { dryRunInput, inputsOf } from '../../entry/inputs-of.ts'
 import { clusterOutputs, reportOutputs } from '../../entry/outputs.ts'
+import { inputs, inputsFor } from '../../settings/table/inputs.ts'
 import { changeLimitInputs } from '../drills/change-limits.ts'
 
 /** Brings a cluster to another version of RKE2, one node after another. */

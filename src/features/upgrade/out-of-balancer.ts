@@ -1,7 +1,6 @@
-import type { Context } from '../../context/context.ts'
+import type { Context, ResolvedContext } from '../../context/context.ts'
 import { ownerTags } from '../../context/ownership.ts'
 import { BALANCED_PORTS, isBalanced } from '../../decisions/network/port-matrix.ts'
-import { exposedNodes } from '../../decisions/settings/exposed-ports.ts'
 import { type ClusterNode, idsOf } from '../../decisions/state/nodes.ts'
 import { watchHealthChecks } from '../../phases/balancer/health-checks.ts'
 import { readyServers } from '../../phases/nodes/await-nodes.ts'
@@ -11,6 +10,7 @@ import { findBalancerOf } from '../../platform/balancer/find-balancer.ts'
 import { registerTargets, releaseTarget } from '../../platform/balancer/target-groups.ts'
 import { messageOf } from '../../runtime/errors.ts'
 import { thisStep } from '../../runtime/next-step.ts'
+import { exposedNodes } from '../../settings/values/exposed-ports.ts'
 import { allTargets, awaitHealthyTarget, awaitNoTraffic } from '../drain/await-traffic.ts'
 import { leavingPorts } from './leaving-ports.ts'
 
@@ -37,7 +37,7 @@ const NO_WAIT: AwaitReturn = async () => {}
  * @throws the error of `work`
  */
 export async function withoutTraffic(
-  context: Context,
+  context: ResolvedContext,
   server: ClusterNode,
   work: () => Promise<void>,
 ): Promise<AwaitReturn> {
@@ -102,7 +102,7 @@ async function planForTargetGroups(
 }
 
 async function planForPair(
-  context: Context,
+  context: ResolvedContext,
   balancer: Balancer,
   server: ClusterNode,
   servers: readonly ClusterNode[],
@@ -150,7 +150,7 @@ async function reportOwnBalancer({ aws, spec, log }: Context, server: ClusterNod
  * Puts back the servers that an interrupted or failed upgrade has left out of the load balancer, if their API is ready. Also brings the
  * load balancer's health checks up to date.
  */
-export async function returnToBalancer(context: Context): Promise<void> {
+export async function returnToBalancer(context: ResolvedContext): Promise<void> {
   await passToJoined(context)
   await watchHealthChecks(context)
   const [balancer, nodes] = await Promise.all([context.balancer(), context.nodes()])

@@ -1,18 +1,21 @@
-import type { Context } from '../../context/context.ts'
-import { policyFiles } from '../../decisions/settings/server-policies.ts'
+import type { ResolvedContext } from '../../context/context.ts'
 import type { ClusterNode, Role } from '../../decisions/state/nodes.ts'
 import { isAwsTrouble } from '../../platform/aws/aws-trouble.ts'
 import { answersOf } from '../../platform/nodes/node-failure.ts'
 import { listNodes } from '../../runtime/name-ranges.ts'
+import { policyFiles } from '../../settings/values/server-policies.ts'
 import { backUpSettings, rollBackSettings } from './upgrade-scripts.ts'
 
 /** Nodes did not start with new settings, and run with their former ones again. `cause` is the failure. */
 export class RolledBackError extends Error {}
 
-const changesSettings = ({ changes }: Context) => Boolean(changes?.pending.length)
+const changesSettings = ({ changes }: ResolvedContext) => Boolean(changes.pending.length)
 
 /** Keeps a copy of the settings on each of these nodes, which all work. */
-export async function prepareRollback(context: Context, nodes: readonly ClusterNode[]): Promise<void> {
+export async function prepareRollback(
+  context: ResolvedContext,
+  nodes: readonly ClusterNode[],
+): Promise<void> {
   if (changesSettings(context))
     answersOf(await context.runner.run(backUpSettings(Object.keys(policyFiles(context.spec))), nodes))
 }
@@ -25,10 +28,10 @@ const START_SECONDS = 300
  * @throws RolledBackError if that works; the error of `awaitRestart` if no setting has changed; AggregateError of both attempts
  */
 export async function withRollback(
-  context: Context,
+  context: ResolvedContext,
   nodes: readonly ClusterNode[],
   role: Role,
-  awaitRestart: (context: Context) => Promise<void>,
+  awaitRestart: (context: ResolvedContext) => Promise<void>,
 ): Promise<void> {
   if (!changesSettings(context)) return awaitRestart(context)
   const { spec, runner, log, signal } = context

@@ -1,6 +1,5 @@
-import type { Context } from '../../context/context.ts'
+import type { Context, ResolvedContext } from '../../context/context.ts'
 import { permitSnapshot } from '../../context/destroy.ts'
-import { storeSettings } from '../../context/resolve-settings.ts'
 import { type ConfigChange, changeText } from '../../decisions/node-config/config-change.ts'
 import type { ClusterNode, Role } from '../../decisions/state/nodes.ts'
 import { compareVersions } from '../../decisions/values/compare-versions.ts'
@@ -15,6 +14,7 @@ import { nodesAre, progressOf } from '../../runtime/events.ts'
 import { listNames, listNodes } from '../../runtime/name-ranges.ts'
 import { thisStep } from '../../runtime/next-step.ts'
 import { pluralize } from '../../runtime/pluralize.ts'
+import { storeSettings } from '../../settings/store-settings.ts'
 import { drainNode, handOverLeadership, uncordonNodes } from '../drain/drain-node.ts'
 import { awaitWorkloads, readPlacement, readWorkloads } from '../drain/read-placement.ts'
 import { readyWorkloads } from '../drain/ready-workloads.ts'
@@ -41,7 +41,7 @@ export interface Upgrade {
  * Prepares an upgrade, without a restart: a snapshot, the files on all nodes, and a policy by which a chart that fails leaves the network as it is.
  */
 export async function prepareUpgrade(
-  context: Context,
+  context: ResolvedContext,
   { running, steps, version, withNginx = false }: Upgrade,
 ): Promise<void> {
   const servers = running.filter(({ node }) => node.role === 'server')
@@ -50,8 +50,7 @@ export async function prepareUpgrade(
   await protectCharts(context, machines, [...servers.map((one) => one.version), version])
   const newest = servers.toSorted((a, b) => compareVersions(b.version, a.version))[0]
   if (!newest) return
-  const isUnfinished =
-    running.some((one) => one.version !== version) || (context.changes?.formers.length ?? 1) > 1
+  const isUnfinished = running.some((one) => one.version !== version) || context.changes.formers.length > 1
   // Keep the snapshot of the first attempt: it predates every change.
   if (newest.version !== version || !isUnfinished) await saveSnapshots(context, newest.version)
   const restarting = steps.flatMap(nodesOf)
@@ -69,7 +68,7 @@ export async function prepareUpgrade(
  * @throws UserError at the first node that does not come back, with what runs where
  */
 export async function upgradeNodes(
-  context: Context,
+  context: ResolvedContext,
   { running, steps, version, config, drainSeconds }: Upgrade,
   { given, finish }: DeferredAbort,
 ): Promise<void> {
@@ -114,7 +113,7 @@ export async function upgradeNodes(
 
 /** The error of a step, with what runs where. */
 async function explainStop(
-  context: Context,
+  context: ResolvedContext,
   error: unknown,
   names: readonly string[],
   stop: Stop,
@@ -125,8 +124,8 @@ async function explainStop(
 }
 
 /** Stores the settings from before this run, so that no later run applies the new ones. @returns false if an earlier run has begun to apply some */
-async function forgetNewSettings(context: Context): Promise<boolean> {
-  const { stored, formers = [] } = context.changes ?? {}
+async function forgetNewSettings(context: ResolvedContext): Promise<boolean> {
+  const { stored, formers } = context.changes
   if (stored === undefined || formers.length > 1) return false
   await storeSettings(context, stored)
   return true
@@ -155,7 +154,7 @@ async function download(
 
 /** Upgrades the nodes of one step, and waits until the next one may follow. @throws UserError if a node does not come back */
 async function upgradeStep(
-  context: Context,
+  context: ResolvedContext,
   step: UpgradeStep,
   options: StepOptions,
 ): Promise<AwaitReturn | undefined> {
@@ -168,13 +167,13 @@ async function upgradeStep(
 }
 
 async function upgradeServer(
-  context: Context,
+  context: ResolvedContext,
   server: ClusterNode,
   options: StepOptions,
 ): Promise<AwaitReturn | undefined> {
   const workloads = await readWorkloads(context, server)
   // Somebody may have changed the file by hand.
-  if (context.changes?.pending.includes('audit-policy')) await storePolicies(context, [server])
+  if (context.changes.pending.includes('audit-policy')) await storePolicies(context, [server])
   const awaitReturn = await restartNodes(context, [server], { ...options, readyServer: server })
   await awaitWorkloads(context, workloads, { readyServer: server, after: `the restart of ${server.name}` })
   return awaitReturn
@@ -188,7 +187,7 @@ const DRAIN_SECONDS = 600
  * @throws UserError if pods don't leave, or a node or a workload does not come back
  */
 async function upgradeAgents(
-  context: Context,
+  context: ResolvedContext,
   step: AgentStep,
   options: StepOptions & { readyServer: ClusterNode },
 ): Promise<void> {
@@ -233,7 +232,7 @@ interface StepOptions {
  * @throws UserError if a node does not come back; RolledBackError if it does with its former settings
  */
 async function restartNodes(
-  context: Context,
+  context: ResolvedContext,
   nodes: readonly ClusterNode[],
   {
     version,

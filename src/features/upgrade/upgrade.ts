@@ -5,14 +5,11 @@ import { loadChecks } from '../../actions/verify-ha/checks/all-checks.ts'
 import { publishReport, type ReportOutput } from '../../actions/verify-ha/publish-report.ts'
 import { verifyCluster } from '../../actions/verify-ha/verify-cluster.ts'
 import { type VerifyInputs, verifyOptions } from '../../actions/verify-ha/verify-inputs.ts'
-import type { Context } from '../../context/context.ts'
+import type { Context, ResolvedContext } from '../../context/context.ts'
 import type { Phases } from '../../context/phase.ts'
-import { storeSettings } from '../../context/resolve-settings.ts'
 import { resolveVersion } from '../../context/resolve-version.ts'
 import { type ConfigChange, configChanges } from '../../decisions/node-config/config-change.ts'
 import { settingStatements } from '../../decisions/permissions/node-policy.ts'
-import { withoutOutdated } from '../../decisions/settings/applied-record.ts'
-import { policySettings } from '../../decisions/settings/server-policies.ts'
 import type { ClusterNode, Role } from '../../decisions/state/nodes.ts'
 import { compareVersions } from '../../decisions/values/compare-versions.ts'
 import { openApiAccess } from '../../operations/api-access.ts'
@@ -25,6 +22,9 @@ import { ensureLivingServers } from '../../phases/nodes/redirect-nodes.ts'
 import { ensureKubeconfig } from '../../phases/nodes/store-kubeconfig.ts'
 import type { ActionIo } from '../../runtime/define-action.ts'
 import type { Parsed } from '../../runtime/inputs.ts'
+import { storeSettings } from '../../settings/store-settings.ts'
+import { withoutOutdated } from '../../settings/stored/applied-record.ts'
+import { policySettings } from '../../settings/values/server-policies.ts'
 import { uncordonNodes } from '../drain/drain-node.ts'
 import { readPlacement } from '../drain/read-placement.ts'
 import type { ChangeLimitInputs } from '../drills/change-limits.ts'
@@ -48,9 +48,8 @@ type UpgradeRunPlan = Plan & { readonly upgrade: Upgrade; readonly writer: Clust
 
 export const upgradePlanner: Planner<UpgradeOptions, UpgradeRunPlan> = {
   name: 'upgrade',
+  intent: 'upgrade',
   finishes: ['settings'],
-  restarts: true,
-  keepsRoles: true,
   async plan(context, options) {
     const { log, spec } = context
     const nodes = await readSurvivingNodes(context)
@@ -80,7 +79,6 @@ export const upgrade: Operation<
   ReportOutput | 'rke2-version' | 'kubeconfig-path' | 'exit-code'
 > = {
   ...upgradePlanner,
-  reportsSteps: true,
   work({ upgrade: plan, writer }, inputs, io) {
     const env = { ...io.env }
     const exportVariable = (name: string, value: string) => {
@@ -88,7 +86,7 @@ export const upgrade: Operation<
       io.exportVariable(name, value)
     }
     // RKE2 may have renewed its certificates since the kubeconfig was stored.
-    const renewKubeconfig = (context: Context) => ensureKubeconfig(context, writer)
+    const renewKubeconfig = (context: ResolvedContext) => ensureKubeconfig(context, writer)
     const first: Phases = [
       confirmProtection,
       routeTailnet,
@@ -147,7 +145,7 @@ const describeConfig = ({ config }: Upgrade): string[] =>
 
 /** @throws UserError with the findings, unless every check passes, or new settings or a restart may repair what fails */
 async function assertHealthy(
-  context: Context,
+  context: ResolvedContext,
   inputs: UpgradeInputs,
   io: ActionIo<ReportOutput>,
 ): Promise<void> {
@@ -156,7 +154,7 @@ async function assertHealthy(
   const options = verifyOptions({ ...inputs, drills: [], profile }, io)
   const report = await verifyCluster(context, options, context.spec)
   if (report.verdict === 'pass') return
-  const isRepair = inputs.restart || Boolean(context.changes?.pending.length)
+  const isRepair = inputs.restart || Boolean(context.changes.pending.length)
   const checks = await loadChecks()
   if (!isRepair || !isRepairable(report, checks))
     return publishReport(report, io, inputs, (failed) => stoppedBefore(failed, checks))
@@ -167,7 +165,7 @@ async function assertHealthy(
 }
 
 /** Plans the upgrade. Changes nothing. @throws UserError if RKE2 can't go to that version */
-async function planUpgrade(context: Context, inputs: UpgradeOptions): Promise<Upgrade> {
+async function planUpgrade(context: ResolvedContext, inputs: UpgradeOptions): Promise<Upgrade> {
   const { spec, log, changes } = context
   const running = await readRunning(context)
   const versions = running
@@ -178,7 +176,7 @@ async function planUpgrade(context: Context, inputs: UpgradeOptions): Promise<Up
   const version = inputs['rke2-version']
     ? await resolveVersion({ ...spec, rke2Version: inputs['rke2-version'] }, log, context.signal)
     : newest
-  const { pending = [], formers = [spec] } = changes ?? {}
+  const { pending, formers } = changes
   const names = await certificateNames(context)
   const asked = configChanges(formers, spec, { from: version, to: version, names })
   const hasNewSettings = (role: Role) =>
@@ -205,19 +203,19 @@ async function planUpgrade(context: Context, inputs: UpgradeOptions): Promise<Up
  * prepare-machine.sh does the rest on each node. Restarts nothing.
  * @param servers how their configuration changes
  */
-async function prepareSettings(context: Context, servers: ConfigChange): Promise<void> {
+async function prepareSettings(context: ResolvedContext, servers: ConfigChange): Promise<void> {
   if (Object.keys(policySettings(context.spec)).some((key) => servers.keys.includes(key)))
     await storePolicies(context, (await context.nodes()).servers)
   await allowSettings(context)
 }
 
 /** Whether the settings that nodes have before the restart need other rights than the new ones. */
-function changesRights({ spec, changes }: Context): boolean {
+function changesRights({ spec, changes }: ResolvedContext): boolean {
   const rightsOf = (settings: Context['spec']) => JSON.stringify(settingStatements(settings, 'aws'))
-  return (changes?.formers ?? []).some((former) => rightsOf(former) !== rightsOf(spec))
+  return changes.formers.some((former) => rightsOf(former) !== rightsOf(spec))
 }
 
-async function allowSettings(context: Context): Promise<void> {
+async function allowSettings(context: ResolvedContext): Promise<void> {
   const { spec } = context
   if (!changesRights(context)) return
   await tryEnsurePolicies(context)
@@ -225,12 +223,11 @@ async function allowSettings(context: Context): Promise<void> {
 }
 
 /** Once all nodes have the new settings: takes away what only the old ones needed, and stores the new ones. */
-async function settle(context: Context, hasRestartedAll: boolean): Promise<void> {
+async function settle(context: ResolvedContext, hasRestartedAll: boolean): Promise<void> {
   const { changes } = context
-  if (changes && changesRights(context))
-    await tryEnsurePolicies({ ...context, changes: { ...changes, formers: [] } })
-  const text = changes?.afterRestart
+  if (changesRights(context)) await tryEnsurePolicies({ ...context, changes: { ...changes, formers: [] } })
+  const text = changes.afterRestart
   // Users edit registries.yaml on existing nodes themselves, and then restart them all.
-  await storeSettings(context, text && hasRestartedAll ? withoutOutdated(text, 'registries') : text)
+  await storeSettings(context, hasRestartedAll ? withoutOutdated(text, 'registries') : text)
   await ensureHopLimit(context)
 }

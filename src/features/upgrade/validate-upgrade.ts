@@ -4,7 +4,7 @@ import {
   warnOfUnknownRelease,
 } from '../../actions/provision-nodes/validate-for-version.ts'
 import { makeSpace } from '../../actions/verify-ha/checks/disk.ts'
-import type { Context } from '../../context/context.ts'
+import type { Context, ResolvedContext } from '../../context/context.ts'
 import { closedPorts } from '../../decisions/node-config/closed-ports.ts'
 import { type ConfigChange, changeText } from '../../decisions/node-config/config-change.ts'
 import { dropsNginx, keepsIngress, needsNginxArchive } from '../../decisions/rke2/ingress-controllers.ts'
@@ -35,7 +35,10 @@ interface Proposal {
  * @returns whether the nodes need the archive with the images of ingress-nginx
  * @throws UserError, or an AggregateError with all faults, among them that of `plan`
  */
-export async function validateUpgrade(context: Context, proposal: Proposal): Promise<{ withNginx: boolean }> {
+export async function validateUpgrade(
+  context: ResolvedContext,
+  proposal: Proposal,
+): Promise<{ withNginx: boolean }> {
   const { spec } = context
   const { running, version, config, plan } = proposal
   const servers = mergeSettings(spec.rke2Config, spec.rke2ServerConfig)

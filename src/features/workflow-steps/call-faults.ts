@@ -1,10 +1,10 @@
 import { verifyFaults } from '../../actions/verify-ha/verify-inputs.ts'
-import type { InputError, Settings } from '../../decisions/settings/settings.ts'
-import { isIsolated, readConfig } from '../../decisions/settings/spec.ts'
 import { BACKSTOP_SECONDS } from '../../decisions/state/expiry.ts'
 import { compact } from '../../runtime/compact.ts'
 import { step } from '../../runtime/next-step.ts'
 import { isText, textOrFile } from '../../runtime/read-text-file.ts'
+import type { InputError, Settings } from '../../settings/table/settings.ts'
+import { isIsolated, readConfig } from '../../settings/table/spec.ts'
 import type { CallInputs } from './call-inputs.ts'
 
 type WorkflowCall = Partial<CallInputs>

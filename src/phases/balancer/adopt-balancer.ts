@@ -1,4 +1,4 @@
-import type { Context } from '../../context/context.ts'
+import type { ResolvedContext } from '../../context/context.ts'
 import { readKubeconfig } from '../../context/progress.ts'
 import type { ClusterNode } from '../../decisions/state/nodes.ts'
 import { answersOf } from '../../platform/nodes/node-failure.ts'
@@ -12,12 +12,12 @@ import { storeKubeconfig } from '../nodes/store-kubeconfig.ts'
  * time. The kubeconfig comes last, so that the next run sees whether this has ended.
  */
 export async function adoptBalancer(
-  context: Context,
+  context: ResolvedContext,
   host: string,
   servers: readonly ClusterNode[],
 ): Promise<void> {
   const { changes, log, runner } = context
-  if (changes?.progress !== 'started') return
+  if (changes.progress !== 'started') return
   const stored = await readKubeconfig(context)
   if (stored?.includes(`https://${host}:`)) return
   if (stored)

@@ -1,6 +1,5 @@
-import type { Context } from '../../context/context.ts'
+import type { Context, ResolvedContext } from '../../context/context.ts'
 import { retryUntilVisible } from '../../context/retry-until-visible.ts'
-import { unknownSettings } from '../../context/unknown-settings.ts'
 import { isTerminatedTarget } from '../../decisions/balancer/target-health.ts'
 import { type Subnet, zonesWithoutBalancers } from '../../decisions/network/network-faults.ts'
 import { BALANCED_PORTS, isBalanced } from '../../decisions/network/port-matrix.ts'
@@ -25,10 +24,11 @@ import {
 } from '../../platform/balancer/target-groups.ts'
 import { runForEach } from '../../platform/nodes/run-together.ts'
 import { messageOf } from '../../runtime/errors.ts'
+import { unknownSettings } from '../../settings/unknown-settings.ts'
 
 /** Finds or creates the NLB, with a listener for each port. */
 export async function ensureBalancer(
-  context: Context,
+  context: ResolvedContext,
   options: { network: Network; securityGroup: string; tags: Tags },
 ): Promise<LoadBalancer> {
   const { spec, aws, log } = context
@@ -77,7 +77,7 @@ export async function ensureBalancer(
 }
 
 /** Deletes our listeners and target groups of ports that `expose` doesn't list. @returns the balancer without them */
-async function closeFormerPorts(context: Context, balancer: LoadBalancer): Promise<LoadBalancer> {
+async function closeFormerPorts(context: ResolvedContext, balancer: LoadBalancer): Promise<LoadBalancer> {
   const { spec, aws, log } = context
   if (unknownSettings(context).includes('expose')) return balancer
   const isOurs = ({ arn, port }: TargetGroup) =>

@@ -1,4 +1,4 @@
-import type { Context } from '../../context/context.ts'
+import type { Context, ResolvedContext } from '../../context/context.ts'
 import { ownerTags } from '../../context/ownership.ts'
 import { healthProtocol } from '../../decisions/balancer/health-protocol.ts'
 import type { TargetHealth } from '../../decisions/balancer/target-health.ts'
@@ -53,7 +53,7 @@ async function noteSwitch(context: Context, balancer: Balancer): Promise<void> {
  * Any other unhealthy target is left to the check `balancer`.
  * @throws the error of AWS if a check can't go back to TCP
  */
-export async function watchHealthChecks(context: Context): Promise<void> {
+export async function watchHealthChecks(context: ResolvedContext): Promise<void> {
   const balancer = await context.balancer()
   const groups = groupsOnTrial(balancer)
   if (!balancer || !groups.length) return
@@ -136,7 +136,7 @@ const awaitHealthy = (context: Context, balancer: Balancer, targets: readonly Ta
   })
 
 /** Stores that the cluster keeps TCP checks. @returns the end of the warning */
-async function storeDecision(context: Context): Promise<string> {
+async function storeDecision(context: ResolvedContext): Promise<string> {
   const { aws, spec } = context
   const name = names.tcpChecks(spec.clusterName)
   const description = 'The load balancer of an RKE2 cluster keeps TCP health checks'
@@ -156,10 +156,10 @@ const PROTOCOL_SETTINGS = ['health-check', 'rke2-config', 'rke2-server-config']
  * so a role that may not change a check never ends up with one that a later setting would fail.
  * @throws the error of AWS if a check can't go back to TCP
  */
-export async function updateHealthChecks(context: Context, balancer: Balancer): Promise<void> {
+export async function updateHealthChecks(context: ResolvedContext, balancer: Balancer): Promise<void> {
   const { aws, changes, log, spec } = context
-  if (changes?.unknown.some((name) => PROTOCOL_SETTINGS.includes(name))) return
-  const protocol = healthProtocol([spec, ...(changes?.formers ?? [])])
+  if (changes.unknown.some((name) => PROTOCOL_SETTINGS.includes(name))) return
+  const protocol = healthProtocol([spec, ...changes.formers])
   const outdated = (balancer.targetGroups ?? []).filter(
     // Slow checks are those of `classic`, also where no stored setting says so.
     (group) => isBalanced(group) && !group.healthySeconds && group.healthProtocol !== protocol,

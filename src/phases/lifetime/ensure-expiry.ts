@@ -1,9 +1,9 @@
 import { hybridNodes } from '../../actions/teardown/access.ts'
 import { type Found, findAll, tagFound } from '../../actions/teardown/find-resources.ts'
 import { tryFindHold } from '../../actions/teardown/holds.ts'
-import type { ClusterRef, Context } from '../../context/context.ts'
+import type { ClusterRef, Context, ResolvedContext } from '../../context/context.ts'
 import { permitExpiry, type Reason } from '../../context/destroy.ts'
-import { ownership, readExpiry } from '../../context/ownership.ts'
+import { readExpiry, readOwnership } from '../../context/ownership.ts'
 import { askServers } from '../../context/running-versions.ts'
 import { findStaleTimer } from '../../decisions/state/applied.ts'
 import { type ClusterView, viewOf, withHold } from '../../decisions/state/cluster-view.ts'
@@ -19,6 +19,20 @@ import type { Script } from '../../platform/nodes/node-runner.ts'
 import { anySignal } from '../../runtime/any-signal.ts'
 import { describeError, firstLineOf, messageOf, UserError } from '../../runtime/errors.ts'
 import { settingOf, step, thisStep } from '../../runtime/next-step.ts'
+import type { SettingChanges } from '../../settings/resolve/resolve.ts'
+
+/** What a run asks of the expiry. An empty one only keeps the cluster from expiring during the run. */
+interface ExpiryOrder {
+  /** In milliseconds since the epoch. */
+  readonly expiresAt?: number | undefined
+  /** The input that asks for it. */
+  readonly by?: string | undefined
+}
+
+const orderIn = ({ expiresAt, chosen }: SettingChanges): ExpiryOrder => ({
+  expiresAt,
+  by: ['ttl', 'protect'].find((name) => name in chosen),
+})
 
 /**
  * Gives the cluster the expiry that the run asks for, or a later one if it would expire during the run.
@@ -29,6 +43,7 @@ import { settingOf, step, thisStep } from '../../runtime/next-step.ts'
  */
 async function ensureExpiry(
   context: Context,
+  { expiresAt, by }: ExpiryOrder,
   {
     report = context.log.warning,
     view,
@@ -39,13 +54,10 @@ async function ensureExpiry(
     staleTimer?: number | undefined
   } = {},
 ): Promise<number> {
-  const { aws, changes, clock, log, spec } = context
-  // Nothing has been created yet.
-  if (view?.exists === false && changes?.expiresAt && !allNodes(changes.nodes).length)
-    return workingExpiry({ current: changes.expiresAt, now: clock.now(), ttl: spec.ttl }, changes.expiresAt)
+  const { aws, clock, log, spec } = context
   const { latest, isUniform } = await readExpiry(context, await context.nodes(), view)
-  const from = latest ?? (await ownership(context, view)).expiresAt
-  const requested = changes?.expiresAt ?? from
+  const from = latest ?? (await readOwnership(context, { expiresAt, view })).expiresAt
+  const requested = expiresAt ?? from
   const to = workingExpiry({ current: from, now: clock.now(), ttl: spec.ttl }, requested)
   if (to === from && isUniform && !staleTimer) return to
   const found = await findAll(aws, { cluster: spec.clusterName })
@@ -54,7 +66,6 @@ async function ensureExpiry(
     log.warning(
       `${spec.clusterName} would have expired during this run, so its expiry was extended to ${timeTag(to)}. To keep it for a day from now, run ${step('cluster', { ttl: '1d' })}`,
     )
-  const by = ['ttl', 'protect'].find((name) => name in (changes?.chosen ?? {}))
   const faults = await keepUntil(context, {
     found,
     from,
@@ -67,36 +78,59 @@ async function ensureExpiry(
 }
 
 /** Sets the expiry again once all machines answer: stopped or new ones may have another. @throws UserError unless all have the new expiry */
-export async function confirmExpiry(context: Context): Promise<number> {
+export async function confirmExpiry(context: ResolvedContext): Promise<number> {
   const { changes } = context
   const report = (faults: string) => {
     throw new UserError(faults, { code: 'expiry-not-moved', hint: `Run ${thisStep()} again.` })
   }
   // No server could be asked at the start of the run.
-  if (changes && (changes.progress === 'started' || changes.mayHaveRun) && !changes.applied.length) {
+  if ((changes.progress === 'started' || changes.mayHaveRun) && !changes.applied.length) {
     const nodes = await context.nodes()
     const view = { ...changes.view, expiresAt: (await readExpiry(context, nodes)).latest ?? Number.NaN }
-    return ensureExpiry(context, {
+    return ensureExpiry(context, orderIn(changes), {
       report,
       staleTimer: findStaleTimer(view, await askServers(context, nodes, findApplied())),
     })
   }
-  return ensureExpiry(context, { report })
+  return ensureExpiry(context, orderIn(changes), { report })
 }
 
-/** Runs `work`, and extends the expiry whenever the cluster would expire meanwhile. */
-export async function withExpiryExtended(context: Context, work: () => Promise<void>): Promise<void> {
+/** Gives the cluster the expiry that the run asks for, and keeps it from expiring during `work`. */
+export async function withRequestedExpiry(
+  context: ResolvedContext,
+  work: () => Promise<void>,
+): Promise<void> {
   const { changes, clock, log, spec } = context
-  const over = new AbortController()
-  const signal = anySignal(context.signal, over.signal)
-  const margin = expiryMargin(spec.ttl) * 1000
+  const { expiresAt: requested, formerExpiry, nodes, view } = changes
+  const order = orderIn(changes)
   const staleTimer = await checkTimers(context)
-  let expiresAt = await ensureExpiry(context, { view: changes?.view, staleTimer })
+  const hasNothingYet = !view.exists && !allNodes(nodes).length
+  const expiresAt =
+    hasNothingYet && requested
+      ? workingExpiry({ current: requested, now: clock.now(), ttl: spec.ttl }, requested)
+      : await ensureExpiry(context, order, { view, staleTimer })
   // Only a step with the input `ttl` has these.
-  if ((changes?.expiresAt ?? changes?.formerExpiry) === NEVER && 'ttl' in (changes?.chosen ?? {}))
+  if ((requested ?? formerExpiry) === NEVER && changes.chosen['ttl'])
     log.warning(
       `ttl has no effect, because ${spec.clusterName} is protected and never expires. To let it expire, set ${settingOf('protect', false)} too`,
     )
+  await extendDuring(work, context, { order, expiresAt })
+}
+
+/** Keeps the cluster from expiring during `work`. */
+export async function withExpiryExtended(context: Context, work: () => Promise<void>): Promise<void> {
+  await extendDuring(work, context, { order: {}, expiresAt: await ensureExpiry(context, {}) })
+}
+
+async function extendDuring(
+  work: () => Promise<void>,
+  context: Context,
+  { order, expiresAt }: { order: ExpiryOrder; expiresAt: number },
+): Promise<void> {
+  const { clock, log, spec } = context
+  const over = new AbortController()
+  const signal = anySignal(context.signal, over.signal)
+  const margin = expiryMargin(spec.ttl) * 1000
   const sleepUntilNextCheck = () =>
     clock.sleep(margin / 3, signal).then(
       () => !signal.aborted,
@@ -105,7 +139,7 @@ export async function withExpiryExtended(context: Context, work: () => Promise<v
   const watch = async () => {
     while (await sleepUntilNextCheck())
       if (expiresAt - clock.now() < margin)
-        expiresAt = await ensureExpiry({ ...context, signal }).catch((error: unknown) => {
+        expiresAt = await ensureExpiry({ ...context, signal }, order).catch((error: unknown) => {
           if (!signal.aborted) log.warning(`the expiry could not be changed: ${firstLineOf(error)}`)
           return expiresAt
         })
@@ -120,9 +154,9 @@ export async function withExpiryExtended(context: Context, work: () => Promise<v
 }
 
 /** The time of a timer that disagrees with the tags. Undefined during an outage, which may hide the hold that explains it. */
-async function checkTimers(context: Context): Promise<number | undefined> {
+async function checkTimers(context: ResolvedContext): Promise<number | undefined> {
   const { aws, changes, log } = context
-  if (!changes?.applied.length) return undefined
+  if (!changes.applied.length) return undefined
   const view = await withAllHolds({ ...context, aws: skipOutages(aws, ['elb', 'iam']) }, changes.view)
   if (!aws.policy.outages.hasSkipped()) return findStaleTimer(view, changes.applied)
   log.warning('could not check whether the shutdown timers of the machines match the expiry')

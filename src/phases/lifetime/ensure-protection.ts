@@ -1,4 +1,4 @@
-import type { Context } from '../../context/context.ts'
+import type { Context, ResolvedContext } from '../../context/context.ts'
 import { retryUntilVisible } from '../../context/retry-until-visible.ts'
 import { PULL_REQUEST_PREFIX } from '../../decisions/permissions/repository.ts'
 import { NEVER } from '../../decisions/state/expiry.ts'
@@ -40,7 +40,7 @@ interface Gap {
  * @returns what EC2 has refused. That must not hold up a repair, so `confirmProtection` fails the run later
  */
 export async function ensureProtection(
-  context: Context,
+  context: ResolvedContext,
   nodes: readonly ClusterNode[],
   expiresAt: number,
 ): Promise<Gap | undefined> {
@@ -48,16 +48,16 @@ export async function ensureProtection(
   return expiresAt === NEVER ? await protect(context, nodes.filter(isProtectable)) : gap
 }
 
-const withHold = ({ changes }: Context, expiresAt: number) =>
-  latestTime(expiresAt, changes?.view.heldUntil ?? Number.NaN)
+const withHold = ({ changes }: ResolvedContext, expiresAt: number) =>
+  latestTime(expiresAt, changes.view.heldUntil ?? Number.NaN)
 
 /** Protects all machines of the cluster, and lifts what its lifetime no longer calls for. @throws UserError if EC2 refuses that */
-export async function confirmProtection(context: Context): Promise<void> {
+export async function confirmProtection(context: ResolvedContext): Promise<void> {
   const { changes, log, spec } = context
   const nodes = allNodes(await context.nodes()).filter((node) => sourceOf(node).hasTimers)
   const expiresAt =
-    changes?.expiresAt ??
-    nodes.map((node) => node.expiresAt).reduce(latestTime, changes?.view.expiresAt ?? Number.NaN)
+    changes.expiresAt ??
+    nodes.map((node) => node.expiresAt).reduce(latestTime, changes.view.expiresAt ?? Number.NaN)
   const spot = nodes.filter((node) => node.spot && !node.leaving)
   if (expiresAt === NEVER && spot.length)
     log.warning(

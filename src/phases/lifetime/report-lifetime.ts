@@ -1,11 +1,16 @@
-import type { Context } from '../../context/context.ts'
+import type { ResolvedContext } from '../../context/context.ts'
 import { NEVER, UNLIMITED } from '../../decisions/state/expiry.ts'
 import { timeTag } from '../../decisions/state/tags.ts'
 import { settingOf, thisStep } from '../../runtime/next-step.ts'
 
 /** Says what the run does to the end of its cluster. */
-export function reportLifetime({ changes, clock, log, spec: { clusterName: cluster } }: Context): void {
-  const { lifetime, formerExpiry: from, expiresAt: to = from } = changes ?? {}
+export function reportLifetime({
+  changes,
+  clock,
+  log,
+  spec: { clusterName: cluster },
+}: ResolvedContext): void {
+  const { lifetime, formerExpiry: from, expiresAt: to = from } = changes
   if (to === NEVER)
     log.notice(
       `${cluster} is protected. Regardless of its ttl, it can’t be deleted until a run sets ${settingOf('protect', false)}`,

@@ -1,4 +1,4 @@
-import type { Context } from '../../context/context.ts'
+import type { Context, ResolvedContext } from '../../context/context.ts'
 import type { ClusterNode } from '../../decisions/state/nodes.ts'
 import { answersOf } from '../../platform/nodes/node-failure.ts'
 import { type AgentStatus, awaitAgent } from '../../platform/nodes/scripts.ts'
@@ -25,7 +25,7 @@ export async function findUnregistered(
 }
 
 /** Waits until the Nodes of these agents exist, and their units are active. @throws as `awaitJoins` */
-export function awaitRegistered(context: Context, agents: readonly ClusterNode[]): Promise<void> {
+export function awaitRegistered(context: ResolvedContext, agents: readonly ClusterNode[]): Promise<void> {
   const what = 'registered agents'
   context.log.waiting(what, listNodes(agents))
   return awaitJoins(context, agents, {

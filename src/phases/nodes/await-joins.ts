@@ -1,4 +1,4 @@
-import type { Context } from '../../context/context.ts'
+import type { Context, ResolvedContext } from '../../context/context.ts'
 import { awaitWithinTimeout } from '../../context/retry-until-visible.ts'
 import { watchCrashes } from '../../decisions/failures/crash-loop.ts'
 import { MIN_EXITS, watchObstacles } from '../../decisions/failures/join-obstacles.ts'
@@ -34,7 +34,7 @@ const QUOTE_AFTER_SECONDS = 90
  * @throws UserError with the cause and its evidence, or AggregateError for several causes: as soon as one is certain, else at the deadline
  */
 export async function awaitJoins(
-  context: Context,
+  context: ResolvedContext,
   nodes: readonly ClusterNode[],
   { what, late, probe }: Joining,
 ): Promise<void> {
@@ -46,7 +46,7 @@ export async function awaitJoins(
   let nextLookAt = clock.now() + FIRST_LOOK_MS
   const nodesOf = (some: readonly Unjoined[]) => some.map(({ node }) => node)
 
-  async function round(secondsLeft: number, timed: Context) {
+  async function round(secondsLeft: number, timed: ResolvedContext) {
     const done = new AbortController()
     const isDue = clock.now() >= nextLookAt
     const looking = isDue && inspectJoins(timed, nodesOf(missing), anySignal(context.signal, done.signal))

@@ -1,4 +1,4 @@
-import type { Context } from '../../context/context.ts'
+import type { Context, ResolvedContext } from '../../context/context.ts'
 import { OTHER_ADDRESS } from '../../decisions/failures/machine-advice.ts'
 import type { ClusterNode } from '../../decisions/state/nodes.ts'
 import { answersOf, upperFirst } from '../../platform/nodes/node-failure.ts'
@@ -40,7 +40,7 @@ export async function readyServers(
  * @throws as `awaitJoins`
  */
 export function awaitAllJoined(
-  context: Context,
+  context: ResolvedContext,
   servers: readonly ClusterNode[],
   onJoined: (server: ClusterNode, status: ServerStatus) => void = () => {},
 ): Promise<void> {
@@ -73,7 +73,7 @@ export function awaitAllJoined(
 }
 
 /** `awaitAllJoined` for one server. */
-export async function awaitJoined(context: Context, server: ClusterNode): Promise<ServerStatus> {
+export async function awaitJoined(context: ResolvedContext, server: ClusterNode): Promise<ServerStatus> {
   let joined: ServerStatus | undefined
   await awaitAllJoined(context, [server], (_, status) => {
     joined = status

@@ -1,13 +1,7 @@
 import type { Context } from '../../context/context.ts'
 import { awaitWithinTimeout } from '../../context/retry-until-visible.ts'
 import { runningButOfflineAdvice } from '../../decisions/failures/machine-advice.ts'
-import {
-  type ClusterNode,
-  type ClusterNodes,
-  idsOf,
-  type Role,
-  wantedOf,
-} from '../../decisions/state/nodes.ts'
+import { type ClusterNode, type ClusterNodes, idsOf, type Role } from '../../decisions/state/nodes.ts'
 import { currentCloud } from '../../platform/aws/cloud.ts'
 import type { Image } from '../../platform/aws/find-image.ts'
 import { onlineInstances } from '../../platform/aws/managed-nodes.ts'
@@ -66,7 +60,7 @@ const CONSISTENCY_SECONDS = 20
  * as an outdated list would leave machines out; then takes the list as it is.
  */
 export function settledNodes(context: Context, roles: readonly Role[]): Promise<ClusterNodes> {
-  const { spec, changes } = context
+  const { servers, agents } = context.spec
   return waitFor({
     ...context,
     what: 'all machines',
@@ -77,8 +71,6 @@ export function settledNodes(context: Context, roles: readonly Role[]): Promise<
     ),
     probe: async (secondsLeft) => {
       const nodes = await context.nodes()
-      // A run that knows the cluster's settings has the numbers. Otherwise prefer the tags: a later step often doesn't repeat these inputs.
-      const { servers, agents } = (changes ? undefined : wantedOf(nodes)) ?? spec
       const wanted = { server: servers, agent: agents }
       const found = { server: nodes.servers, agent: nodes.agents }
       const missing = roles.flatMap((role) => [

@@ -1,17 +1,17 @@
 import { assertSettingsKnown } from '../../actions/provision-nodes/validate-for-version.ts'
-import type { Context } from '../../context/context.ts'
+import type { Context, ResolvedContext } from '../../context/context.ts'
 import { ensureAgentToken } from '../../context/ensure-agent-token.ts'
 import { ownerTags } from '../../context/ownership.ts'
 import { configText, serverConfig } from '../../decisions/node-config/rke2-config.ts'
 import { secretsIn } from '../../decisions/rke2/registries.ts'
-import { manifestBatches } from '../../decisions/settings/manifests.ts'
-import { policyFiles } from '../../decisions/settings/server-policies.ts'
 import { names } from '../../decisions/state/names.ts'
 import type { ClusterNode, Role } from '../../decisions/state/nodes.ts'
 import { artifactsUrl } from '../../decisions/values/version.ts'
 import { ensureSecret, readSecret, replaceSecret } from '../../platform/aws/parameters.ts'
 import { answersOf } from '../../platform/nodes/node-failure.ts'
 import { installRke2, writePolicies } from '../../platform/nodes/scripts.ts'
+import { manifestBatches } from '../../settings/values/manifests.ts'
+import { policyFiles } from '../../settings/values/server-policies.ts'
 import { setUpNodes } from './set-up-nodes.ts'
 
 /**
@@ -20,7 +20,7 @@ import { setUpNodes } from './set-up-nodes.ts'
  * `startsEtcd` says that the servers start next, so that Cilium's images are held back until their kubelets run.
  */
 export async function installOn(
-  context: Context,
+  context: ResolvedContext,
   nodes: readonly ClusterNode[],
   { wireguard = false, startsEtcd = true }: { wireguard?: boolean; startsEtcd?: boolean } = {},
 ): Promise<void> {
@@ -45,7 +45,7 @@ export async function installOn(
 }
 
 /** Stores `registries` in Parameter Store, where nodes read it before they start RKE2, since it may contain passwords. */
-export async function storeRegistries(context: Context): Promise<void> {
+export async function storeRegistries(context: ResolvedContext): Promise<void> {
   const { spec, aws, log } = context
   const { registries: value, kmsKey } = spec
   if (!value) return
@@ -63,7 +63,7 @@ export async function storeRegistries(context: Context): Promise<void> {
 }
 
 /** The parameters that a starting node reads. `registriesParameter` is empty if there are no registries. */
-export async function secretParameters(context: Context, role: Role) {
+export async function secretParameters(context: ResolvedContext, role: Role) {
   const { clusterName: cluster, registries } = context.spec
   await ensureAgentToken(context)
   return {

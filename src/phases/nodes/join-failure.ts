@@ -1,4 +1,4 @@
-import type { Context } from '../../context/context.ts'
+import type { Context, ResolvedContext } from '../../context/context.ts'
 import { findCause } from '../../decisions/failures/causes.ts'
 import { type Crash, concernsOfCrash } from '../../decisions/failures/crash-loop.ts'
 import type { JoinObstacle } from '../../decisions/failures/join-inspection.ts'
@@ -75,7 +75,7 @@ function failureKey({ obstacle: { cause, change: remedy, evidence }, lacks }: Jo
  * @param unasked further nodes that have not joined, and were not inspected
  */
 export function joinFailure(
-  context: Context,
+  context: ResolvedContext,
   failed: readonly JoinDiagnosis[],
   {
     what,
@@ -128,13 +128,13 @@ function toError(
  * - `[]`: other nodes run with the same settings, so a setting is only a suspect if the evidence quotes it.
  */
 function concernsOf(
-  { changes }: Context,
+  { changes }: ResolvedContext,
   { node, obstacle, crashed }: JoinDiagnosis,
   othersRun: readonly string[],
 ): Concern[] | undefined {
   if (obstacle.isOfMachine) return undefined
   // While `upgrade` changes settings, the others may still have the former ones.
-  const proven = changes?.pending.length ? [] : othersRun
+  const proven = changes.pending.length ? [] : othersRun
   if (proven.includes(node.role)) return []
   if (node.role === 'agent') return proven.length ? ['agents'] : ['agents', 'kubelet', 'containerd']
   if (crashed) return concernsOfCrash(crashed)

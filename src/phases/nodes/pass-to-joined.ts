@@ -1,4 +1,4 @@
-import type { Context } from '../../context/context.ts'
+import type { ResolvedContext } from '../../context/context.ts'
 import { ownerTags } from '../../context/ownership.ts'
 import { updateHealthChecks } from '../balancer/health-checks.ts'
 import { probeServers } from './await-nodes.ts'
@@ -8,7 +8,7 @@ import { probeServers } from './await-nodes.ts'
  * servers, without those that are still joining: their port 9345 is open long before other nodes can join through it. A stopped server
  * stays, since connections to it fail over.
  */
-export async function passToJoined(context: Context): Promise<void> {
+export async function passToJoined(context: ResolvedContext): Promise<void> {
   const balancer = await context.balancer()
   if (!balancer) return
   if (!balancer.passTo) return await updateHealthChecks(context, balancer)

@@ -1,4 +1,4 @@
-import type { Context } from '../../context/context.ts'
+import type { Context, ResolvedContext } from '../../context/context.ts'
 import type { ClusterNode } from '../../decisions/state/nodes.ts'
 import { answersOf, failureOf } from '../../platform/nodes/node-failure.ts'
 import { redirectAgent, redirectServer } from '../../platform/nodes/repair-scripts.ts'
@@ -39,7 +39,10 @@ export async function redirectAgents(
  * @param staying the servers that remain; by default all that run
  * @throws UserError if an agent that had to be restarted does not register again
  */
-export async function ensureLivingServers(context: Context, staying?: readonly ClusterNode[]): Promise<void> {
+export async function ensureLivingServers(
+  context: ResolvedContext,
+  staying?: readonly ClusterNode[],
+): Promise<void> {
   const { runner, log } = context
   const nodes = await context.nodes()
   const servers = staying ?? nodes.servers.filter(isRunning)

@@ -1,7 +1,5 @@
 import { randomUUID } from 'node:crypto'
-import type { Context } from '../../context/context.ts'
-import { DEFAULT_GROUP } from '../../decisions/settings/agent-groups.ts'
-import { HOW_TO_REBOOT } from '../../decisions/settings/setup-faults.ts'
+import type { Context, ResolvedContext } from '../../context/context.ts'
 import type { ClusterNode } from '../../decisions/state/nodes.ts'
 import { nodeAnswersOf } from '../../platform/nodes/node-failure.ts'
 import { redactUserOutput } from '../../platform/nodes/redact-secrets.ts'
@@ -18,6 +16,8 @@ import { formatNames, groupRemarks } from '../../runtime/name-ranges.ts'
 import { step, thisStep } from '../../runtime/next-step.ts'
 import { printableText } from '../../runtime/printable-text.ts'
 import { waitFor } from '../../runtime/wait-for.ts'
+import { HOW_TO_REBOOT } from '../../settings/validate/setup-faults.ts'
+import { DEFAULT_GROUP } from '../../settings/values/agent-groups.ts'
 
 // A command must hold the names of its nodes as well as the script.
 const NODES_PER_COMMAND = 25
@@ -35,7 +35,7 @@ interface Setup {
  * No other script may be sent to these machines meanwhile, because they may reboot.
  * @throws UserError with the last lines of a script that has failed
  */
-export async function setUpNodes(context: Context, nodes: readonly ClusterNode[]): Promise<void> {
+export async function setUpNodes(context: ResolvedContext, nodes: readonly ClusterNode[]): Promise<void> {
   const { copy, spec } = context
   // A copy's disks already have the script's changes.
   if (copy) return
@@ -50,14 +50,18 @@ export async function setUpNodes(context: Context, nodes: readonly ClusterNode[]
 const groupOf = ({ role, group }: ClusterNode) => (role === 'agent' ? (group ?? DEFAULT_GROUP) : '')
 const namesOf = (nodes: readonly ClusterNode[]) => formatNames(nodes.map(({ name }) => name))
 
-async function runSetup(context: Context, setup: Setup, nodes: readonly ClusterNode[]): Promise<void> {
+async function runSetup(
+  context: ResolvedContext,
+  setup: Setup,
+  nodes: readonly ClusterNode[],
+): Promise<void> {
   if (!setup.script || !nodes.length) return
   const { changes, log, spec } = context
   const statuses = await awaitSetup(context, setup, nodes)
   const namesIn = (state: SetupStatus['state']) =>
     namesOf(nodes.filter(({ name }) => statuses.get(name)?.state === state))
   if (namesIn('done')) log.info(`${setup.title} succeeded on ${namesIn('done')}`)
-  if (namesIn('too-late') && setup.input in (changes?.chosen ?? {}))
+  if (namesIn('too-late') && setup.input in changes.chosen)
     log.warning(
       `${setup.title} has not run on ${namesIn('too-late')}, because RKE2 has already started there. To run a script there, use ${step('exec')}`,
     )

@@ -1,8 +1,6 @@
-import type { Context } from '../../context/context.ts'
+import type { Context, ResolvedContext } from '../../context/context.ts'
 import { awaitWithinTimeout } from '../../context/retry-until-visible.ts'
 import { agentConfig, configText } from '../../decisions/node-config/rke2-config.ts'
-import { type AgentGroup, agentGroups, DEFAULT_GROUP } from '../../decisions/settings/agent-groups.ts'
-import type { ClusterSpec } from '../../decisions/settings/spec.ts'
 import type { ClusterNode } from '../../decisions/state/nodes.ts'
 import { answersOf, nodeAnswersOf } from '../../platform/nodes/node-failure.ts'
 import { BATCH, type Outcome, type Script } from '../../platform/nodes/node-runner.ts'
@@ -13,6 +11,8 @@ import { UserError } from '../../runtime/errors.ts'
 import { nodesAre } from '../../runtime/events.ts'
 import { listNodes } from '../../runtime/name-ranges.ts'
 import { thisStep } from '../../runtime/next-step.ts'
+import type { ClusterSpec } from '../../settings/table/spec.ts'
+import { type AgentGroup, agentGroups, DEFAULT_GROUP } from '../../settings/values/agent-groups.ts'
 import { secretParameters, serverConfigText } from './install-on.ts'
 import { secondsToProbe } from './probe-pace.ts'
 
@@ -52,7 +52,7 @@ export function runStartScript<Answer>(
 
 /** Starts servers on which RKE2 is installed. They join by themselves. */
 export async function startServers(
-  context: Context,
+  context: ResolvedContext,
   servers: readonly ClusterNode[],
   { through, caHash }: JoinTarget,
 ): Promise<void> {
@@ -68,7 +68,7 @@ export async function startServers(
 
 /** Starts agents on which RKE2 is installed. They join by themselves, and wait for a server as long as it takes. */
 export async function startAgents(
-  context: Context,
+  context: ResolvedContext,
   agents: readonly ClusterNode[],
   { through, caHash }: JoinTarget,
 ): Promise<void> {

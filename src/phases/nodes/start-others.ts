@@ -1,4 +1,4 @@
-import type { Context } from '../../context/context.ts'
+import type { ResolvedContext } from '../../context/context.ts'
 import type { ClusterNode } from '../../decisions/state/nodes.ts'
 import { runTogether } from '../../platform/nodes/run-together.ts'
 import { installOn, storePolicies } from './install-on.ts'
@@ -9,7 +9,7 @@ import { awaitCaHash, startAgents, startServers } from './start-joining.ts'
  * agent asks for its configuration every 5 to 10 s, forever (k3s, pkg/agent/config/config.go, Get), and a server imports its images and then
  * waits for etcd. The phases that join them then only wait.
  */
-export async function startOthers(context: Context, first: ClusterNode): Promise<void> {
+export async function startOthers(context: ResolvedContext, first: ClusterNode): Promise<void> {
   const [balancer, nodes] = await Promise.all([context.balancer(), context.nodes()])
   // The balancer on the user's own machines only learns of the first server once that is ready, and a server that can't connect exits.
   const serversStartLater = context.spec.join === 'serial' || balancer?.joinAddress !== undefined

@@ -1,4 +1,4 @@
-import type { Context } from '../../context/context.ts'
+import type { ResolvedContext } from '../../context/context.ts'
 import { ownerTags } from '../../context/ownership.ts'
 import { readKubeconfig } from '../../context/progress.ts'
 import { impendingExpiry, parseKubeconfig } from '../../decisions/state/kubeconfig.ts'
@@ -11,7 +11,7 @@ import { attempt } from '../../runtime/attempt.ts'
 import { DETAIL } from '../../runtime/events.ts'
 
 /** Stores the server's kubeconfig if none is stored, or if the stored one is invalid or ends soon. RKE2 renews only its own copy. */
-export async function ensureKubeconfig(context: Context, server: ClusterNode): Promise<void> {
+export async function ensureKubeconfig(context: ResolvedContext, server: ClusterNode): Promise<void> {
   const stored = await readKubeconfig(context)
   // The server may have stored it before, if somebody has deleted the parameter.
   if (!stored) return storeKubeconfig(context, server, { replace: true })
@@ -22,7 +22,7 @@ export async function ensureKubeconfig(context: Context, server: ClusterNode): P
 
 /** Stores the kubeconfig with the address of the load balancer, or else of this server. With `replace`, even if the server has stored the same one before. */
 export async function storeKubeconfig(
-  context: Context,
+  context: ResolvedContext,
   server: ClusterNode,
   { replace = false } = {},
 ): Promise<void> {

@@ -1,9 +1,9 @@
-import type { KnownSettings } from '../../decisions/settings/kept-settings.ts'
 import { findEntryAddress, findRelays } from '../../features/local/local-cloud-api.ts'
 import { withLocalMirror } from '../../features/local/local-mirror.ts'
 import { localFaults } from '../../features/local/local-settings.ts'
 import type { InputError } from '../../runtime/errors.ts'
 import type { Polling } from '../../runtime/wait-for.ts'
+import type { KnownSettings } from '../../settings/stored/kept-settings.ts'
 import { type Account, currentAccount } from './account.ts'
 
 /** Where clusters run: in AWS, or in a local cloud that runs workloads. One that stands in for AWS in a test counts as AWS. */

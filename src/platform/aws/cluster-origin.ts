@@ -1,6 +1,6 @@
-import { clusterName } from '../../decisions/settings/cluster-name.ts'
 import type { ClusterOrigin } from '../../decisions/state/age-limit.ts'
 import { roleNames } from '../../decisions/state/names.ts'
+import { clusterName } from '../../settings/values/cluster-name.ts'
 import { findTaggedBalancers } from '../balancer/tagged-balancers.ts'
 import type { AwsClients } from './clients.ts'
 import { findInstances } from './instances.ts'

@@ -1,14 +1,14 @@
 import { DescribeImagesCommand, type EC2Client } from '@aws-sdk/client-ec2'
 import { GetParameterCommand } from '@aws-sdk/client-ssm'
 import { type ImageDisks, minRootGib } from '../../decisions/machines/disks.ts'
+import { throwAll, UserError } from '../../runtime/errors.ts'
+import { step } from '../../runtime/next-step.ts'
 import {
   type Architecture,
   architectureOf,
   imageParameter,
   lacksSsmAgent,
-} from '../../decisions/settings/machine-image.ts'
-import { throwAll, UserError } from '../../runtime/errors.ts'
-import { step } from '../../runtime/next-step.ts'
+} from '../../settings/values/machine-image.ts'
 import type { AwsClients } from './clients.ts'
 import { disksOfImage } from './disk-mapping.ts'
 import { ignoreErrors } from './errors.ts'

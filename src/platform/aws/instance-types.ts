@@ -5,7 +5,7 @@ import {
   paginateDescribeInstanceTypes,
 } from '@aws-sdk/client-ec2'
 import type { TypeFacts } from '../../decisions/machines/machine-pools.ts'
-import { architectureOf } from '../../decisions/settings/machine-image.ts'
+import { architectureOf } from '../../settings/values/machine-image.ts'
 import { optional } from './call-options.ts'
 import { allPages } from './pages.ts'
 

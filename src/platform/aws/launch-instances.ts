@@ -5,8 +5,8 @@ import {
   RunInstancesCommand,
   type RunInstancesCommandInput,
 } from '@aws-sdk/client-ec2'
+import type { CapacityType } from '../../decisions/machines/capacity-options.ts'
 import type { Disk } from '../../decisions/machines/disks.ts'
-import type { CapacityType } from '../../decisions/settings/capacity-options.ts'
 import type { Tags } from '../../decisions/state/tags.ts'
 import { withCallOptions } from './call-options.ts'
 import { diskMapping } from './disk-mapping.ts'

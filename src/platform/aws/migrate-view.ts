@@ -1,6 +1,6 @@
-import { parseSettings } from '../../decisions/settings/kept-settings.ts'
 import type { ClusterView } from '../../decisions/state/cluster-view.ts'
 import { mayHaveDefaultExpiry, withoutDefaultExpiry } from '../../migrations/default-ttl.ts'
+import { parseSettings } from '../../settings/stored/kept-settings.ts'
 import type { AwsClients } from './clients.ts'
 import { readSettings } from './settings.ts'
 

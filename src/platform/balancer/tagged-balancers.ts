@@ -9,11 +9,11 @@ import {
   type Tag,
   type TargetGroup,
 } from '@aws-sdk/client-elastic-load-balancing-v2'
-import { clusterName } from '../../decisions/settings/cluster-name.ts'
 import { names } from '../../decisions/state/names.ts'
 import type { Tags } from '../../decisions/state/tags.ts'
 import { batches } from '../../runtime/batches.ts'
 import { shareCalls } from '../../runtime/share-calls.ts'
+import { clusterName } from '../../settings/values/cluster-name.ts'
 import { ignoreErrors } from '../aws/errors.ts'
 import { belongsTo, type Leftover, type Search } from '../aws/leftover.ts'
 import { allPages } from '../aws/pages.ts'

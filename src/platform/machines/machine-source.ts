@@ -1,6 +1,6 @@
-import type { ClusterSpec } from '../../decisions/settings/spec.ts'
 import type { ClusterNode } from '../../decisions/state/nodes.ts'
 import type { Tags } from '../../decisions/state/tags.ts'
+import type { ClusterSpec } from '../../settings/table/spec.ts'
 import type { AwsClients } from '../aws/clients.ts'
 
 /** Where machines come from: EC2, or the user. A method is missing if the source can't do that. See also phases/machine-lifecycle.ts. */

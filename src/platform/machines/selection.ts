@@ -1,6 +1,6 @@
-import type { InputError } from '../../decisions/settings/settings.ts'
 import { list } from '../../decisions/values/values.ts'
 import { compact } from '../../runtime/compact.ts'
+import type { InputError } from '../../settings/table/settings.ts'
 
 /** Selects the machines of any RKE2 cluster, by `ids` or by `tags`; the other one is empty. */
 export interface MachineSelection {

@@ -1,8 +1,8 @@
 import { expect, test } from '@jest/globals'
 import { assertCiliumStarts } from '../../../src/actions/provision-nodes/validate-for-version.ts'
-import { clusterSpec } from '../../../src/decisions/settings/spec.ts'
 import { describeError } from '../../../src/runtime/errors.ts'
 import { createLog } from '../../../src/runtime/log.ts'
+import { clusterSpec } from '../../../src/settings/table/spec.ts'
 import { readAll } from '../../decisions/read-all.ts'
 
 /** The error or the warning about these values, or undefined. */

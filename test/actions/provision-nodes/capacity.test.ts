@@ -4,7 +4,7 @@ import { AwsFault } from '../../../local-cloud/src/simulated-aws/wire/service.ts
 import { provisionNodes } from '../../../src/actions/provision-nodes/provision-nodes.ts'
 import type { Context } from '../../../src/context/context.ts'
 import { runPhases } from '../../../src/context/phase.ts'
-import { inputs } from '../../../src/decisions/settings/inputs.ts'
+import { inputs } from '../../../src/settings/table/inputs.ts'
 import { wrapHandlers } from '../../simulator/account/wrap-handlers.ts'
 import { fakeCluster } from '../../simulator/fake-cluster.ts'
 

@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals'
+import { capacityOptions } from '../../../src/decisions/machines/capacity-options.ts'
 import { launchPlan } from '../../../src/decisions/machines/launch-plan.ts'
-import { capacityOptions } from '../../../src/decisions/settings/capacity-options.ts'
 import { type ClusterNode, clusterNodes, type Role } from '../../../src/decisions/state/nodes.ts'
 
 const zones = ['a', 'b', 'c']

@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals'
 import { portsBetweenNodes, rulesBetweenNodes } from '../../../src/decisions/network/ports-between-nodes.ts'
 import { closedPorts } from '../../../src/decisions/node-config/closed-ports.ts'
-import { clusterSpec } from '../../../src/decisions/settings/spec.ts'
+import { clusterSpec } from '../../../src/settings/table/spec.ts'
 
 test('ports, ranges and protocols', () => {
   const ports = portsBetweenNodes.parse('9100, 7946/udp\n8000-8010')

@@ -4,7 +4,7 @@ import { decide, policySchema } from '../../../local-cloud/src/simulated-aws/wor
 import { balancerRequests } from '../../../src/decisions/balancer/balancer-policy.ts'
 import { cloudProviderManifest } from '../../../src/decisions/node-config/cloud-provider.ts'
 import { nodePolicy } from '../../../src/decisions/permissions/node-policy.ts'
-import { manifestBatches } from '../../../src/decisions/settings/manifests.ts'
+import { manifestBatches } from '../../../src/settings/values/manifests.ts'
 import { faultsOf } from '../read-all.ts'
 
 const PLACE = { cluster: 'pr-42', region: 'eu-west-1', account: '123456789012', partition: 'aws' }

@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals'
-import { readRequest } from '../../../src/context/read-spec.ts'
 import { changeText, configChanges } from '../../../src/decisions/node-config/config-change.ts'
+import { readRequest } from '../../../src/settings/read-request.ts'
 
 const specOf = (settings: Record<string, unknown> = {}) =>
   readRequest({ 'cluster-name': 'a', ...settings }).spec

@@ -1,8 +1,8 @@
 import { expect, test } from '@jest/globals'
 import { parse, parseAllDocuments } from 'yaml'
 import { ownStorageClass, storageManifest } from '../../../src/decisions/node-config/storage.ts'
-import { clusterSpec } from '../../../src/decisions/settings/spec.ts'
 import { matchesSearch } from '../../../src/platform/aws/leftover.ts'
+import { clusterSpec } from '../../../src/settings/table/spec.ts'
 
 const PLACE = { region: 'eu-west-1', tags: { 'rke2-action:cluster': 'pr-42' }, rke2Version: 'v1.35.4+rke2r1' }
 

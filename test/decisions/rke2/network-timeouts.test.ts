@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals'
 import { NETWORKS, timeoutFaults, withTimeouts } from '../../../src/decisions/rke2/network-timeouts.ts'
-import { clusterSpec } from '../../../src/decisions/settings/spec.ts'
+import { clusterSpec } from '../../../src/settings/table/spec.ts'
 
 test.each(NETWORKS)('the timeouts for %s work together', (network) => {
   expect(timeoutFaults({}, network)).toEqual([])

@@ -1,8 +1,8 @@
 import { expect, test } from '@jest/globals'
 import { joinServers } from '../../../src/actions/join-servers/definition.ts'
-import { readRequest } from '../../../src/context/read-spec.ts'
 import { ciliumValues } from '../../../src/decisions/cilium/cilium-values.ts'
 import { agentConfig, serverConfig } from '../../../src/decisions/node-config/rke2-config.ts'
+import { readRequest } from '../../../src/settings/read-request.ts'
 import { faultsOf as faultLines, readAll } from '../read-all.ts'
 
 const faultsOf = (given: Record<string, string>) => faultLines(given).join('\n')

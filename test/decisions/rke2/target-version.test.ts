@@ -1,8 +1,8 @@
 import { expect, test } from '@jest/globals'
 import { removedArguments } from '../../../src/decisions/rke2/removed-arguments.ts'
-import { validateCombinations } from '../../../src/decisions/settings/setting-combinations.ts'
 import type { ClusterNode } from '../../../src/decisions/state/nodes.ts'
 import { upgradePlan } from '../../../src/features/upgrade/upgrade-plan.ts'
+import { validateCombinations } from '../../../src/settings/validate/setting-combinations.ts'
 
 const exact = (version: string) => (version.includes('+') ? version : `${version}+rke2r1`)
 

@@ -1,8 +1,8 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from '@jest/globals'
-import { entries } from '../../../src/decisions/settings/inputs.ts'
 import { allActions } from '../../../src/entry/all-actions.ts'
+import { entries } from '../../../src/settings/table/inputs.ts'
 import { root } from '../../workflows/repositories.ts'
 
 const source = join(root, 'src')

@@ -1,13 +1,14 @@
 import { expect, test } from '@jest/globals'
 import { reachesInternet } from '../../../local-cloud/src/simulated-aws/world/egress.ts'
 import { restoreSnapshot } from '../../../src/features/backups/restore-scripts.ts'
-import { restoredSettings } from '../../../src/features/backups/restored-settings.ts'
-import { snapshotContent } from '../../../src/features/backups/snapshot-content.ts'
 import { upPlanner } from '../../../src/operations/plan-start.ts'
 import { runStart } from '../../../src/operations/run-start.ts'
 import { checkUnfinished } from '../../../src/phases/unfinished.ts'
 import { readSecret } from '../../../src/platform/aws/parameters.ts'
 import { describeError } from '../../../src/runtime/errors.ts'
+import { inheritedFromBackup } from '../../../src/settings/resolve/restored-settings.ts'
+import { parseSettings } from '../../../src/settings/stored/kept-settings.ts'
+import { observedNothing } from '../../settings/observed.ts'
 import { fakeCluster } from '../../simulator/fake-cluster.ts'
 import { scriptFailure } from '../../simulator/nodes/script.ts'
 import { FOREIGN, SNAPSHOT, withSnapshot } from './fake-restore.ts'
@@ -68,9 +69,11 @@ test('a restore closes the network first, and after a failure only continues wit
   await expect(cluster.restoreRun({ ...FOREIGN, 'restore-from': 's3://acme/pro' })).rejects.toFailWith(
     'cluster-exists',
   )
-  await expect(
-    checkUnfinished(upPlanner, await cluster.nextRun(), { chosen: {}, names: [] }),
-  ).rejects.toFailWith('unfinished-work', 'restore')
+  const next = await cluster.nextRun()
+  await expect(Promise.try(checkUnfinished, upPlanner, next, { chosen: {}, names: [] })).rejects.toFailWith(
+    'unfinished-work',
+    'restore',
+  )
 })
 
 test('a restored cluster has the settings of the original, but not its buckets', () => {
@@ -80,11 +83,9 @@ test('a restored cluster has the settings of the original, but not its buckets',
     'rke2-server-config': { debug: true, 'etcd-s3': true, 'etcd-s3-bucket': 'acme' },
   })
   const of = (isolate: boolean) =>
-    restoredSettings(
-      { place: '/a', content: snapshotContent([]) },
-      { settings, registries: '' },
-      { isolate },
-      { name: 'shop', lost: {} },
+    inheritedFromBackup(
+      { chosen: { isolate }, restore: { original: { settings: parseSettings(settings) } } },
+      observedNothing(),
     )
   expect([of(true)['agents'], of(false)['agents'], of(false)['backup-to']]).toEqual([0, 5, undefined])
   expect(of(false)['rke2-server-config']).toEqual({ debug: true })

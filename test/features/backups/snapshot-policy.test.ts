@@ -2,7 +2,7 @@ import { expect, test } from '@jest/globals'
 import { decide, policySchema } from '../../../local-cloud/src/simulated-aws/world/policy.ts'
 import { nodePolicy, nodeRights } from '../../../src/decisions/permissions/node-policy.ts'
 import { snapshotRequests } from '../../../src/decisions/permissions/snapshot-policy.ts'
-import { clusterSpec, validateSettings } from '../../../src/decisions/settings/spec.ts'
+import { clusterSpec, validateSettings } from '../../../src/settings/table/spec.ts'
 
 const PLACE = { cluster: 'pr-42', region: 'eu-west-1', account: '123456789012', partition: 'aws' }
 

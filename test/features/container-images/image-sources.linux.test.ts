@@ -4,7 +4,6 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { buffer } from 'node:stream/consumers'
 import { afterAll, afterEach, expect, test } from '@jest/globals'
-import { imageFault } from '../../../src/decisions/settings/machine-image.ts'
 import { parseCommandLine } from '../../../src/entry/cli/command-line.ts'
 import { fullImageName, imageSourceFault } from '../../../src/features/container-images/image-name.ts'
 import { containerImageSettings } from '../../../src/features/container-images/image-settings.ts'
@@ -12,6 +11,7 @@ import { findImageSources } from '../../../src/features/container-images/image-s
 import { headerOf } from '../../../src/features/container-images/tar.ts'
 import { describeError } from '../../../src/runtime/errors.ts'
 import { silentLog } from '../../../src/runtime/log.ts'
+import { imageFault } from '../../../src/settings/values/machine-image.ts'
 import {
   digestOf,
   dockerFiles,

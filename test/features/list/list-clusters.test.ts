@@ -1,12 +1,12 @@
 import { expect, test } from '@jest/globals'
 import { AwsFault } from '../../../local-cloud/src/simulated-aws/wire/service.ts'
 import { runPhases } from '../../../src/context/phase.ts'
-import { storeSettings } from '../../../src/context/resolve-settings.ts'
 import { listClusters } from '../../../src/features/list/list-clusters.ts'
 import { listLines, listOutput, listsOf } from '../../../src/features/list/tables.ts'
 import { inviteWith } from '../../../src/features/own-machines/invite-machines.ts'
 import { clusterPhases } from '../../../src/operations/run-start.ts'
 import { terminateInstances } from '../../../src/platform/aws/instances.ts'
+import { storeSettings } from '../../../src/settings/store-settings.ts'
 import { fakeCluster } from '../../simulator/fake-cluster.ts'
 
 const HOUR = 3_600_000

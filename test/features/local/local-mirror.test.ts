@@ -1,7 +1,7 @@
 import { afterEach, expect, test } from '@jest/globals'
-import { readRequest } from '../../../src/context/read-spec.ts'
 import { withLocalMirror } from '../../../src/features/local/local-mirror.ts'
 import { useAccount } from '../../../src/platform/aws/account.ts'
+import { readRequest } from '../../../src/settings/read-request.ts'
 
 afterEach(() => useAccount({}))
 

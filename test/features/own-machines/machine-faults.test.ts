@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals'
-import { specOf } from '../../../src/decisions/settings/spec.ts'
 import { machineFaults } from '../../../src/features/own-machines/machine-faults.ts'
+import { specOf } from '../../../src/settings/table/spec.ts'
 import { aMachine } from '../../decisions/a-machine.ts'
 
 const spec = specOf({ 'cluster-name': 'lab', machines: 'own' })

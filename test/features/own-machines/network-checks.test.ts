@@ -1,8 +1,8 @@
 import { describe, expect, test } from '@jest/globals'
-import { specOf } from '../../../src/decisions/settings/spec.ts'
 import { machineFaults, machineWarnings } from '../../../src/features/own-machines/machine-faults.ts'
 import { neededPorts } from '../../../src/features/own-machines/needed-ports.ts'
 import { chooseRouterId } from '../../../src/features/own-machines/pair-checks.ts'
+import { specOf } from '../../../src/settings/table/spec.ts'
 import { aMachine, aSide } from '../../decisions/a-machine.ts'
 
 const rke2Version = 'v1.36.6+rke2r1'

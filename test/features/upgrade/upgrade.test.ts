@@ -1,7 +1,6 @@
 import { expect, test } from '@jest/globals'
 import { loadChecks } from '../../../src/actions/verify-ha/checks/all-checks.ts'
 import type { Context } from '../../../src/context/context.ts'
-import { readRequest } from '../../../src/context/read-spec.ts'
 import { withRunningVersions } from '../../../src/context/running-versions.ts'
 import type { ClusterNode, Role } from '../../../src/decisions/state/nodes.ts'
 import { stoppedBefore } from '../../../src/features/upgrade/describe-stop.ts'
@@ -11,6 +10,7 @@ import type { NodeAddress, Script } from '../../../src/platform/nodes/node-runne
 import { deferAbort } from '../../../src/runtime/defer-abort.ts'
 import { describeError, UserError } from '../../../src/runtime/errors.ts'
 import { silentLog } from '../../../src/runtime/log.ts'
+import { readRequest } from '../../../src/settings/read-request.ts'
 import { answersOf, runnerOf } from '../../simulator/nodes/running-nodes.ts'
 import { hurriedClock } from '../../simulator/virtual-time.ts'
 

@@ -2,11 +2,11 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, test } from '@jest/globals'
-import { readConfig } from '../../../src/decisions/settings/spec.ts'
 import { inWorkflow } from '../../../src/entry/actions/job-cluster.ts'
 import { checkInputs } from '../../../src/features/workflow-steps/definition.ts'
 import { parseInputs } from '../../../src/runtime/inputs.ts'
 import { silentLog } from '../../../src/runtime/log.ts'
+import { readConfig } from '../../../src/settings/table/spec.ts'
 
 const tempDirectory = mkdtempSync(join(tmpdir(), 'check-inputs-'))
 afterAll(() => rmSync(tempDirectory, { recursive: true }))

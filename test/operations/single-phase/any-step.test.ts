@@ -1,6 +1,6 @@
 import { describe, expect, test } from '@jest/globals'
-import { stepOf } from '../../../src/decisions/settings/chain-steps.ts'
-import { entries } from '../../../src/decisions/settings/inputs.ts'
+import { stepOf } from '../../../src/settings/table/chain-steps.ts'
+import { entries } from '../../../src/settings/table/inputs.ts'
 import { loadProgram } from '../../simulator/process/load-program.ts'
 import { SIX } from '../../simulator/process/run-job.ts'
 import { EXAMPLES, LAYOUTS, SETTINGS, startWith } from './any-step.ts'

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { stringify } from 'yaml'
-import { entries } from '../../../src/decisions/settings/inputs.ts'
+import { entries } from '../../../src/settings/table/inputs.ts'
 import { observe } from '../../simulator/observe.ts'
 import { playAfter } from '../../simulator/play.ts'
 import { SIX } from '../../simulator/process/run-job.ts'

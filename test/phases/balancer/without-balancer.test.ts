@@ -1,9 +1,9 @@
 import { expect, test } from '@jest/globals'
 import { provisionNodes } from '../../../src/actions/provision-nodes/provision-nodes.ts'
 import { runPhases } from '../../../src/context/phase.ts'
-import { clusterSpec } from '../../../src/decisions/settings/spec.ts'
 import { planCluster } from '../../../src/features/plan/plan-cluster.ts'
 import { clusterPhases } from '../../../src/operations/run-start.ts'
+import { clusterSpec } from '../../../src/settings/table/spec.ts'
 import { fakeCluster } from '../../simulator/fake-cluster.ts'
 
 const ONE = { servers: 1, agents: 0, balancer: 'none' }

@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals'
 import { AwsFault } from '../../../local-cloud/src/simulated-aws/wire/service.ts'
 import { provisionNodes } from '../../../src/actions/provision-nodes/provision-nodes.ts'
-import { confirmExpiry, withExpiryExtended } from '../../../src/phases/lifetime/ensure-expiry.ts'
+import { confirmExpiry, withRequestedExpiry } from '../../../src/phases/lifetime/ensure-expiry.ts'
 import { fakeCluster } from '../../simulator/fake-cluster.ts'
 
 const denied = () => new AwsFault('UnauthorizedOperation', 'not authorized')
@@ -15,14 +15,14 @@ async function provisioned() {
 
 test('a cluster outlives a run that takes longer than its ttl', async () => {
   const { context } = await provisioned()
-  await withExpiryExtended(context, () => context.clock.sleep(45_000))
+  await withRequestedExpiry(context, () => context.clock.sleep(45_000))
   const { servers } = await context.nodes()
   expect(servers[0].expiresAt).toBeGreaterThan(Date.now())
 })
 
 test('an expiry that can’t be extended during a run is a warning, and the run goes on', async () => {
   const { context, failCall, lines } = await provisioned()
-  await withExpiryExtended(context, () => {
+  await withRequestedExpiry(context, () => {
     failCall('DescribeInstances', denied)
     return context.clock.sleep(30_000)
   })

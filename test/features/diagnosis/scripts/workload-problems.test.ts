@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals'
-import { lifetimeSettings } from '../../../../src/decisions/settings/lifetime.ts'
 import { reportWorkloads, workloadSummary } from '../../../../src/features/diagnosis/workload-report.ts'
+import { lifetimeSettings } from '../../../../src/settings/table/lifetime.ts'
 import { aRevision, gather } from '../../../platform/nodes/scripts/api-machine.ts'
 
 // Messages are those in the source of Kubernetes 1.35.

@@ -1,11 +1,11 @@
 import type { UserSetting } from '../../../../decisions/failures/user-settings.ts'
-import type { RequestedLabelsAndTaints } from '../../../../decisions/settings/labels-and-taints.ts'
-import type { ClusterSpec } from '../../../../decisions/settings/spec.ts'
 import type { ClusterNode, ClusterNodes, MachineCounts } from '../../../../decisions/state/nodes.ts'
 import type { StandIn } from '../../../../platform/aws/stand-ins.ts'
 import type { BalancerState } from '../../../../platform/balancer/balancer.ts'
 import type { NodeRunner } from '../../../../platform/nodes/node-runner.ts'
 import type { Waiter } from '../../../../runtime/wait-for.ts'
+import type { ClusterSpec } from '../../../../settings/table/spec.ts'
+import type { RequestedLabelsAndTaints } from '../../../../settings/values/labels-and-taints.ts'
 import type { ConformanceMode, ConnectivityTestMode } from './test-modes.ts'
 
 /** What checks and drills can read of a cluster, and the two changes that a drill can make. */

@@ -1,9 +1,9 @@
 import * as z from 'zod'
 import { podTroubles } from '../../../../decisions/failures/crash-loop.ts'
-import type { ExpectedNodes, LabelsAndTaints } from '../../../../decisions/settings/labels-and-taints.ts'
 import { compressPython, defineScript, end, pythonProgram } from '../../../../platform/nodes/define-script.ts'
 import troubles from '../../../../platform/nodes/scripts/shared/pod-troubles.py'
 import { nameRanges, rangesOfNames } from '../../../../runtime/name-ranges.ts'
+import type { ExpectedNodes, LabelsAndTaints } from '../../../../settings/values/labels-and-taints.ts'
 import report from '../scripts/check-cluster.py'
 import fetchCluster from '../scripts/fetch-cluster.py'
 

@@ -1,5 +1,4 @@
 import type { Components } from '../../../../decisions/failures/components.ts'
-import { expectedNodes } from '../../../../decisions/settings/labels-and-taints.ts'
 import {
   allNodes,
   type ClusterNode,
@@ -12,6 +11,7 @@ import { withRoundedLabels } from '../../../../migrations/rounded-labels.ts'
 import type { BalancerState } from '../../../../platform/balancer/balancer.ts'
 import type { Script } from '../../../../platform/nodes/node-runner.ts'
 import { componentsScript } from '../../../../platform/nodes/system-scripts.ts'
+import { expectedNodes } from '../../../../settings/values/labels-and-taints.ts'
 import { type Targets, targetsScript } from '../connections/path-scripts.ts'
 import { deploymentScript, type TriedDeployment } from '../test-pods/deployment-script.ts'
 import { type TestPods, testNamespace } from '../test-pods/test-pods.ts'

@@ -1,7 +1,7 @@
 import type {
   LabelsAndTaints,
   RequestedLabelsAndTaints,
-} from '../../../../decisions/settings/labels-and-taints.ts'
+} from '../../../../settings/values/labels-and-taints.ts'
 import { notRun } from '../verdict/check.ts'
 import type { ClusterProbe } from './cluster-script.ts'
 
