@@ -65,7 +65,7 @@ const projects = [
   ['dist', 'test/dist/*.test.ts', onlyNode(shared)],
   [
     'flows',
-    'test/{actions/provision-nodes,actions/install-cilium,actions/teardown,context,features,migrations,operations,phases}/**/*.test.ts',
+    'test/{actions/bootstrap-first-server,actions/provision-nodes,actions/install-cilium,actions/teardown,context,features,migrations,operations,phases}/**/*.test.ts',
     onlyNode(shared),
   ],
   ['unit', '**/*.test.ts', onlyNode(shared)],

@@ -10,7 +10,7 @@ inputs:
     description: Name of the cluster. Without it, the root action and provision-nodes create a temporary cluster, which the job’s later steps use.
     required: false
   cluster-owner:
-    description: Repository that created the cluster, such as `acme/shop`. Workflows of any other repository need this to use the cluster. It also applies to the job’s later steps.
+    description: Repository that owns the cluster, such as `acme/shop`. Workflows of any other repository need this to use the cluster. It also applies to the job’s later steps.
     required: false
   aws-region:
     description: "AWS region. Default: AWS_REGION."
@@ -24,10 +24,10 @@ inputs:
     required: false
     default: 20m
   backup-to:
-    description: "Where to store backups: s3://BUCKET/FOLDER. Each cluster gets a subfolder. The cluster remembers it."
+    description: "Where to store backups: s3://BUCKET/FOLDER. Each cluster gets a subfolder. The cluster remembers it, until you set `none`."
     required: false
   backup-every:
-    description: Backup interval, such as 6h, or 1d for midnight UTC. 0s ends scheduled backups. Requires `backup-to`.
+    description: "Backup interval, such as 6h, or 1d for midnight UTC. `none` ends scheduled backups. Requires `backup-to`. Default: `1d`, but the action `backup` starts no schedule unasked."
     required: false
   backup-keep:
     description: "Number of backups to keep in S3. Older ones are deleted once a new backup is verified. Default: 14."

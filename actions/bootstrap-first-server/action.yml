@@ -10,7 +10,7 @@ inputs:
     description: Name of the cluster. Without it, the root action and provision-nodes create a temporary cluster, which the job’s later steps use.
     required: false
   cluster-owner:
-    description: Repository that created the cluster, such as `acme/shop`. Workflows of any other repository need this to use the cluster. It also applies to the job’s later steps.
+    description: Repository that owns the cluster, such as `acme/shop`. Workflows of any other repository need this to use the cluster. It also applies to the job’s later steps.
     required: false
   aws-region:
     description: "AWS region. Default: AWS_REGION."
@@ -73,7 +73,7 @@ inputs:
     description: "Pod Security Standard for unlabelled namespaces: `privileged`, `baseline` or `restricted`. Also takes an admission configuration, as YAML or a file path. Default: `privileged`, or `restricted` with RKE2’s CIS profile."
     required: false
   manifests:
-    description: "Manifests to apply once, when the cluster is created: a directory, a file or YAML. A running cluster refuses other ones."
+    description: "Manifests to apply: a directory, a file or YAML. A later run applies the files that have changed. `none` withdraws those that could not be applied."
     required: false
   storage:
     description: "Default StorageClass of a new cluster. `local`: directories on the nodes. `ebs`: EBS volumes, deleted with the cluster unless their reclaim policy is Retain. `none`: install your own. Default: local."

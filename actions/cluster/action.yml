@@ -13,7 +13,7 @@ inputs:
     description: Name of the cluster. Without it, the root action and provision-nodes create a temporary cluster, which the job’s later steps use.
     required: false
   cluster-owner:
-    description: Repository that created the cluster, such as `acme/shop`. Workflows of any other repository need this to use the cluster. It also applies to the job’s later steps.
+    description: Repository that owns the cluster, such as `acme/shop`. Workflows of any other repository need this to use the cluster. It also applies to the job’s later steps.
     required: false
   aws-region:
     description: "AWS region. Default: AWS_REGION."
@@ -85,7 +85,7 @@ inputs:
     description: "When to delete the cluster at the end of the job: `always`, `never` or `on-failure`. Timeouts and cancellations count as failures, but continue-on-error steps don’t. `on-failure` never deletes a cluster that worked before this run. Default: `always` without `cluster-name`, otherwise `never`."
     required: false
   ttl:
-    description: "Lifetime of the cluster from now. Then EC2 machines shut down, and a sweep deletes the cluster and its data, also from your own machines. A new cluster on EC2 needs `ttl` or `protect`, unless it has no name, a name with `pr-`, `teardown: always` or `isolate`: those get 4h. Your own machines never expire without `ttl`. A running cluster keeps a later expiry, unless you set `confirm`."
+    description: "Lifetime of the cluster from now. Then EC2 machines shut down, and a sweep deletes the cluster and its data, also from your own machines. A new cluster on EC2 needs `ttl` or `protect`, unless it has no name, a name with `pr-`, `teardown: always` or `isolate`: those get 4h. Your own machines never expire without `ttl`, or with `none`. A running cluster keeps a later expiry, unless you set `confirm`."
     required: false
   protect:
     description: "Protect the cluster and its disks from expiry and deletion, until a run sets `false`, which on EC2 needs a `ttl`. Requires `cluster-name`. A pull request’s cluster still has an age limit. Default: unchanged. A restore that replaces a protected cluster is protected too."
@@ -124,7 +124,7 @@ inputs:
     description: TCP ports that the load balancer forwards to your applications. 80 and 443 go to the ingress controller, others to a hostPort or NodePort.
     required: false
   expose-cidrs:
-    description: "CIDR ranges outside the VPC that may reach the exposed ports. Default: `allowed-cidrs`."
+    description: "CIDR ranges outside the VPC that may reach the exposed ports, or `none`. The word `allowed-cidrs` stands for the ranges of that input. Default: allowed-cidrs."
     required: false
   address-url:
     description: "URL that returns this machine’s public IPv4 address, for `runner` in `allowed-cidrs`. Default: https://checkip.amazonaws.com."
@@ -226,7 +226,7 @@ inputs:
     description: "Pod Security Standard for unlabelled namespaces: `privileged`, `baseline` or `restricted`. Also takes an admission configuration, as YAML or a file path. Default: `privileged`, or `restricted` with RKE2’s CIS profile."
     required: false
   manifests:
-    description: "Manifests to apply once, when the cluster is created: a directory, a file or YAML. A running cluster refuses other ones."
+    description: "Manifests to apply: a directory, a file or YAML. A later run applies the files that have changed. `none` withdraws those that could not be applied."
     required: false
   storage:
     description: "Default StorageClass of a new cluster. `local`: directories on the nodes. `ebs`: EBS volumes, deleted with the cluster unless their reclaim policy is Retain. `none`: install your own. Default: local."
@@ -247,10 +247,10 @@ inputs:
     description: Helm values or a HelmChartConfig for rke2-cilium, as YAML or a file path.
     required: false
   backup-to:
-    description: "Where to store backups: s3://BUCKET/FOLDER. Each cluster gets a subfolder. The cluster remembers it."
+    description: "Where to store backups: s3://BUCKET/FOLDER. Each cluster gets a subfolder. The cluster remembers it, until you set `none`."
     required: false
   backup-every:
-    description: Backup interval, such as 6h, or 1d for midnight UTC. 0s ends scheduled backups. Requires `backup-to`.
+    description: "Backup interval, such as 6h, or 1d for midnight UTC. `none` ends scheduled backups. Requires `backup-to`. Default: `1d`, but the action `backup` starts no schedule unasked."
     required: false
   backup-keep:
     description: "Number of backups to keep in S3. Older ones are deleted once a new backup is verified. Default: 14."

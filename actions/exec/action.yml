@@ -20,7 +20,7 @@ inputs:
     description: "AWS region. Default: AWS_REGION."
     required: false
   cluster-owner:
-    description: Repository that created the cluster, such as `acme/shop`. Workflows of any other repository need this to use the cluster. It also applies to the job’s later steps.
+    description: Repository that owns the cluster, such as `acme/shop`. Workflows of any other repository need this to use the cluster. It also applies to the job’s later steps.
     required: false
   run:
     description: "The script, at most 16 KiB. Without a #! line, it runs in `bash -e -o pipefail`. Don’t include or print secrets, because Systems Manager keeps scripts and output for 30 days."

@@ -10,7 +10,7 @@ inputs:
     description: Name of the cluster. Without it, the root action and provision-nodes create a temporary cluster, which the job’s later steps use.
     required: false
   cluster-owner:
-    description: Repository that created the cluster, such as `acme/shop`. Workflows of any other repository need this to use the cluster. It also applies to the job’s later steps.
+    description: Repository that owns the cluster, such as `acme/shop`. Workflows of any other repository need this to use the cluster. It also applies to the job’s later steps.
     required: false
   aws-region:
     description: "AWS region. Default: AWS_REGION."
@@ -37,7 +37,7 @@ inputs:
     description: "Number of agents (workers), 0 to 1000. Default: 3, or 2 with `topology: edge`."
     required: false
   ttl:
-    description: "Lifetime of the cluster from now. Then EC2 machines shut down, and a sweep deletes the cluster and its data, also from your own machines. A new cluster on EC2 needs `ttl` or `protect`, unless it has no name, a name with `pr-`, `teardown: always` or `isolate`: those get 4h. Your own machines never expire without `ttl`. A running cluster keeps a later expiry, unless you set `confirm`."
+    description: "Lifetime of the cluster from now. Then EC2 machines shut down, and a sweep deletes the cluster and its data, also from your own machines. A new cluster on EC2 needs `ttl` or `protect`, unless it has no name, a name with `pr-`, `teardown: always` or `isolate`: those get 4h. Your own machines never expire without `ttl`, or with `none`. A running cluster keeps a later expiry, unless you set `confirm`."
     required: false
   hold-on-failure:
     description: If the step fails, keep the cluster at least this long for debugging. With `teardown`, this also applies if a later step fails. It doesn’t apply to a cancelled job.

@@ -10,7 +10,7 @@ inputs:
     description: Name of the cluster. Without it, the root action and provision-nodes create a temporary cluster, which the job’s later steps use.
     required: false
   cluster-owner:
-    description: Repository that created the cluster, such as `acme/shop`. Workflows of any other repository need this to use the cluster. It also applies to the job’s later steps.
+    description: Repository that owns the cluster, such as `acme/shop`. Workflows of any other repository need this to use the cluster. It also applies to the job’s later steps.
     required: false
   aws-region:
     description: "AWS region. Default: AWS_REGION."

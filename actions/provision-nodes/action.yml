@@ -13,7 +13,7 @@ inputs:
     description: Name of the cluster. Without it, the root action and provision-nodes create a temporary cluster, which the job’s later steps use.
     required: false
   cluster-owner:
-    description: Repository that created the cluster, such as `acme/shop`. Workflows of any other repository need this to use the cluster. It also applies to the job’s later steps.
+    description: Repository that owns the cluster, such as `acme/shop`. Workflows of any other repository need this to use the cluster. It also applies to the job’s later steps.
     required: false
   aws-region:
     description: "AWS region. Default: AWS_REGION."
@@ -73,7 +73,7 @@ inputs:
     description: "Use an AMI from bake-image, if one matches `image`, the architecture and the RKE2 version. Ignored if `image` is an AMI id. Default: true."
     required: false
   ttl:
-    description: "Lifetime of the cluster from now. Then EC2 machines shut down, and a sweep deletes the cluster and its data, also from your own machines. A new cluster on EC2 needs `ttl` or `protect`, unless it has no name, a name with `pr-`, `teardown: always` or `isolate`: those get 4h. Your own machines never expire without `ttl`. A running cluster keeps a later expiry, unless you set `confirm`."
+    description: "Lifetime of the cluster from now. Then EC2 machines shut down, and a sweep deletes the cluster and its data, also from your own machines. A new cluster on EC2 needs `ttl` or `protect`, unless it has no name, a name with `pr-`, `teardown: always` or `isolate`: those get 4h. Your own machines never expire without `ttl`, or with `none`. A running cluster keeps a later expiry, unless you set `confirm`."
     required: false
   protect:
     description: "Protect the cluster and its disks from expiry and deletion, until a run sets `false`, which on EC2 needs a `ttl`. Requires `cluster-name`. A pull request’s cluster still has an age limit. Default: unchanged. A restore that replaces a protected cluster is protected too."
@@ -109,7 +109,7 @@ inputs:
     description: TCP ports that the load balancer forwards to your applications. 80 and 443 go to the ingress controller, others to a hostPort or NodePort.
     required: false
   expose-cidrs:
-    description: "CIDR ranges outside the VPC that may reach the exposed ports. Default: `allowed-cidrs`."
+    description: "CIDR ranges outside the VPC that may reach the exposed ports, or `none`. The word `allowed-cidrs` stands for the ranges of that input. Default: allowed-cidrs."
     required: false
   address-url:
     description: "URL that returns this machine’s public IPv4 address, for `runner` in `allowed-cidrs`. Default: https://checkip.amazonaws.com."

@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto'
 import { type Tags, tagKeys } from '../decisions/state/tags.ts'
 import { type KnownSettings, keptNames, UNKNOWN } from '../settings/stored/kept-settings.ts'
+import { withDefaultExposeCidrs } from './empty-expose-cidrs.ts'
 
 // Up to 20440be9, a cluster had no stored settings. At most, the tags of its join token had a short hash of each. The hashes stay in the tags, so
 // a value that was unknown is recognized when the user gives it.
@@ -36,6 +37,7 @@ const CHOICES: KnownSettings = {
   'agent-capacity-type': ['on-demand', 'spot'],
   'metadata-hop-limit': [1, 2],
   'server-taints': [[]],
+  'expose-cidrs': [[]],
 }
 
 /** A cluster that was created before these settings existed has these values. */
@@ -74,5 +76,5 @@ export function settingsInTags(tags: Tags, candidates: readonly KnownSettings[])
     known[name] = at < 0 ? UNKNOWN : values[at]
   }
   // The action provision-nodes has no tls-san, and records only the settings that it has.
-  return hashes['tls-san'] ? { ...EARLIER, ...known } : known
+  return withDefaultExposeCidrs(hashes['tls-san'] ? { ...EARLIER, ...known } : known)
 }

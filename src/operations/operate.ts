@@ -22,6 +22,7 @@ import { callerIdentity } from '../platform/aws/identity.ts'
 import { expectDeletion } from '../platform/github/job-deletions.ts'
 import type { JobRecord } from '../platform/github/job-files.ts'
 import { noteUse } from '../platform/github/job-records.ts'
+import { hasIdentityToken, jobRoleOf } from '../platform/github/renew-credentials.ts'
 import { runUrl } from '../platform/github/run-url.ts'
 import { deferAbort } from '../runtime/defer-abort.ts'
 import type { ActionIo } from '../runtime/define-action.ts'
@@ -29,9 +30,10 @@ import { firstLineOf } from '../runtime/errors.ts'
 import type { Parsed } from '../runtime/inputs.ts'
 import { thisStep } from '../runtime/next-step.ts'
 import { readRequest } from '../settings/read-request.ts'
-import { repairsRoles, reportsCluster } from '../settings/resolve/intent.ts'
+import { changesCluster, repairsRoles } from '../settings/resolve/intent.ts'
 import { type Operation, type Plan, planOperation, type Work } from './operation.ts'
 import { setClusterOutputs } from './outputs.ts'
+import { AFTER_ANY_CHANGE } from './start-table.ts'
 import { withClusterLease } from './with-cluster-lease.ts'
 
 /**
@@ -82,9 +84,10 @@ export async function operate<Inputs extends Parsed, Planned extends Plan, Outpu
         prepareRecording(opened, io)
       }
       const setOutputs = async () => {
-        if (reportsCluster(operation.intent)) await setClusterOutputs(context, io)
+        if (changesCluster(operation.intent)) await setClusterOutputs(context, io)
       }
-      await carryOut(context, work, runner, { io, startedAt, setOutputs })
+      const afterChange = () => runPhases(changesCluster(operation.intent) ? AFTER_ANY_CHANGE : [], context)
+      await carryOut(context, work, runner, { io, startedAt, setOutputs, afterChange })
       return planned
     }
     if (operation.isShort?.(inputs, io)) return run()
@@ -106,11 +109,12 @@ interface Frame {
   readonly io: ActionIo<string>
   readonly startedAt: number
   readonly setOutputs: () => Promise<void>
+  readonly afterChange: () => Promise<void>
 }
 
 /** Runs the parts of `work` in order, and keeps the cluster from expiring. Only the phases use `runner`. */
 async function carryOut(context: ResolvedContext, work: Work, runner: Context['runner'], frame: Frame) {
-  const { io, setOutputs } = frame
+  const { afterChange, io, setOutputs } = frame
   const runChange = () => changeAndVerify(context, work, frame)
   await withRequestedExpiry(context, () =>
     runSteps([
@@ -118,6 +122,7 @@ async function carryOut(context: ResolvedContext, work: Work, runner: Context['r
       () => runPhases(work.phases, { ...context, runner }),
       { if: 'always', run: () => setOutputs().catch(() => undefined) },
       () => (work.aroundChange ? work.aroundChange(runChange) : runChange()),
+      { if: 'always', run: afterChange },
       async () => work.startsRecording && startRecording(context, io),
       async () => work.onSuccess?.(context),
       ...(work.onFailure?.(context) ?? []),
@@ -180,13 +185,15 @@ async function prepareTeardown(
   const existedBefore = isAgeUnknown || changes.progress !== 'new'
   if (!mayDelete || teardown === 'never') return { existedBefore, isAgeUnknown }
   if (!io.isWholeJob) noteUse(io.env, cluster, 'deletes')
-  const [{ account, arn }, owner] = await Promise.all([callerIdentity(aws.sts), ownership(context)])
+  const [caller, owner] = await Promise.all([callerIdentity(aws.sts), ownership(context)])
   const consequence =
     teardown === 'on-failure' && existedBefore
       ? `the cluster ${isAgeUnknown ? 'may have data' : 'already works'}, so teardown: on-failure will not delete it`
       : `teardown: ${teardown} now applies to the whole cluster`
   if (existedBefore || !isSameRun(owner, { run: run.id, repository: run.repository }))
     log.notice(`${cluster} was created by ${runUrl(owner)}, and this run takes it over: ${consequence}`)
-  if (!io.isWholeJob) expectDeletion(io.env, cluster, arn)
-  return { existedBefore, isAgeUnknown, teardown, account, machines }
+  if (!io.isWholeJob) expectDeletion(io.env, cluster, caller.arn)
+  // STS may have been down when the lease was taken, and the post step needs the role to renew its credentials.
+  const role = hasIdentityToken(io.env) ? jobRoleOf(caller) : undefined
+  return { existedBefore, isAgeUnknown, teardown, account: caller.account, machines, role }
 }

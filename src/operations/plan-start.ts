@@ -22,14 +22,13 @@ import { readSurvivingNodes } from '../phases/known-clusters.ts'
 import { lifecycleFor } from '../phases/machine-lifecycle.ts'
 import { assertGroupsDefined } from '../phases/nodes/start-joining.ts'
 import { currentCloud } from '../platform/aws/cloud.ts'
-import { skipOutages, warnIfSkipped } from '../platform/aws/skip-outages.ts'
 import type { Chain } from '../platform/github/job-files.ts'
 import type { Env } from '../platform/github/job-store.ts'
 import type { Given, Parsed } from '../runtime/inputs.ts'
 import { step } from '../runtime/next-step.ts'
 import { settingsOfStep } from '../settings/observe/step-settings.ts'
 import type { Requested } from '../settings/resolve/request.ts'
-import { parseSettings } from '../settings/stored/kept-settings.ts'
+import { type KnownSettings, parseSettings } from '../settings/stored/kept-settings.ts'
 import type { ClusterSpec } from '../settings/table/spec.ts'
 import type { Plan, Planner } from './operation.ts'
 import type { PhaseName } from './single-phase.ts'
@@ -57,23 +56,23 @@ interface StartLimits {
 /** Checks that a start can run, and finds out whether it restores a backup, starts a copy, or creates or repairs a cluster. */
 async function planStart(
   context: ResolvedContext,
-  { restore }: StartRequest,
+  { chosen, restore }: StartRequest,
   { teardown = context.spec.teardown, images = context.spec.images }: StartLimits = {},
 ): Promise<UpPlan> {
   const { changes, copy, spec } = context
   const getsServer = restore || (await lifecycleFor(spec).hasReturningServer?.(context))
   const nodes = await (getsServer ? context.nodes() : readSurvivingNodes(context))
   const isUnknownName = changes.progress === 'new' && !changes.stored && !nodes.servers.length
-  const wasRestored = !restore && 'restore-from' in changes.chosen
+  const wasRestored = !restore && 'restore-from' in chosen
 
   await assertMachinesFit(context, nodes)
   if (teardown === 'always') assertDeletionAllowed(context)
   assertProtectable(spec)
-  if (isUnknownName) await checkName(context, changes.chosen)
-  if (spec.backupTo) await checkBucket(context)
+  if (isUnknownName) await checkName(context, chosen)
+  if (isNewDestination(context, chosen)) await assertBucketExists(context)
   await assertSnapshotsCanArrive(context)
   if (wasRestored) assertRestoreUnfinished(context)
-  if (changes.chosen['balancer-address']) await assertSameAddress(context)
+  if (chosen['balancer-address']) await assertSameAddress(context)
   const imagePhases = await planImages(context, images)
   assertLifetimeChosen(context)
 
@@ -103,15 +102,10 @@ async function assertSameVersion(context: ResolvedContext): Promise<void> {
   if (conflict) throw conflict
 }
 
-/** A running cluster that keeps its bucket can be repaired or changed while S3 is down. */
-async function checkBucket(context: ResolvedContext): Promise<void> {
-  const { aws, changes, log } = context
-  const isKept =
-    changes.progress === 'started' &&
-    parseSettings(changes.stored ?? '{}')['backup-to'] === context.spec.backupTo
-  await assertBucketExists({ ...context, aws: isKept ? skipOutages(aws, ['s3']) : aws }).catch(
-    warnIfSkipped(log, 'could not check whether the bucket of backup-to still exists'),
-  )
+/** A bucket that the cluster already has is left to the verification, so that its loss blocks no repair and no extension. */
+function isNewDestination({ changes }: ResolvedContext, { 'backup-to': given }: KnownSettings): boolean {
+  const kept = changes.progress === 'new' ? undefined : parseSettings(changes.stored ?? '{}')['backup-to']
+  return given !== undefined && given !== kept
 }
 
 /** @throws UserError if the settings don't fit the machines that exist */

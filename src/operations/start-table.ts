@@ -2,19 +2,22 @@ import {
   bootstrapBeside,
   bootstrapFirstServer,
 } from '../actions/bootstrap-first-server/bootstrap-first-server.ts'
+import { updateManifests } from '../actions/bootstrap-first-server/update-manifests.ts'
 import { checkCilium } from '../actions/install-cilium/check-cilium.ts'
 import { installCilium } from '../actions/install-cilium/install-cilium.ts'
+import { ensureReclaimMarks } from '../actions/install-cilium/reclaim-marks.ts'
 import { joinAgents } from '../actions/join-agents/join-agents.ts'
 import { joinServers } from '../actions/join-servers/join-servers.ts'
 import { ensureHopLimit } from '../actions/provision-nodes/ensure-hop-limit.ts'
 import { provisionNodes } from '../actions/provision-nodes/provision-nodes.ts'
+import { adoptCluster } from '../context/assert-owner.ts'
 import type { Context, ResolvedContext } from '../context/context.ts'
 import type { Copy } from '../context/copy.ts'
 import type { Phases } from '../context/phase.ts'
 import { markIfReplaced } from '../context/progress.ts'
 import type { Restore } from '../features/backups/restore-faults.ts'
 import { restoreFirstServer } from '../features/backups/restore-first-server.ts'
-import { proveBackups, renewBackups } from '../features/backups/take-backup.ts'
+import { proveBackups, renewBackups, updateBackups } from '../features/backups/take-backup.ts'
 import { passOnImages } from '../features/container-images/load-images.ts'
 import type { ImagePhases } from '../features/container-images/with-images.ts'
 import { endCordons, warnAboutEmptyVolumes } from '../features/drain/earlier-runs.ts'
@@ -85,6 +88,9 @@ export interface StartRow extends RowInOrder {
 export interface StartGroup extends RowInOrder {
   readonly rows: readonly StartRow[]
 }
+
+/** Ends every operation that may have changed a running cluster, also after a failure. */
+export const AFTER_ANY_CHANGE: Phases = [adoptCluster, updateBackups]
 
 export const START_TABLE: readonly (StartRow | StartGroup)[] = [
   {
@@ -194,6 +200,14 @@ export const START_TABLE: readonly (StartRow | StartGroup)[] = [
       },
     ],
   },
+  {
+    name: 'manifests',
+    description: 'gives a running cluster the files of `manifests` that have changed',
+    after: ['join'],
+    when: ['plain'],
+    action: 'bootstrap-first-server',
+    phase: () => updateManifests,
+  },
   // A whole start does this in load-images. A workflow may add nodes without install-cilium.
   {
     name: 'server-images',
@@ -261,6 +275,15 @@ export const START_TABLE: readonly (StartRow | StartGroup)[] = [
     phase: () => warnAboutEmptyVolumes,
   },
   {
+    name: 'reclaim-policies',
+    description: 'makes servers note the reclaim policy on each EBS volume when they shut down',
+    after: ['join', 'copy'],
+    action: 'install-cilium',
+    needsPods: true,
+    isCore: true,
+    phase: () => ensureReclaimMarks,
+  },
+  {
     name: 'upload-images',
     description: 'uploads `images` while a new cluster boots',
     after: [],
@@ -302,7 +325,7 @@ export const START_TABLE: readonly (StartRow | StartGroup)[] = [
     name: 'dns',
     description:
       'waits for DNS and the configured charts; with `cloud: local`, for all of `kube-system`. `wait-for: nodes` skips it',
-    after: ['service-pool'],
+    after: ['service-pool', 'manifests'],
     action: 'install-cilium',
     needsPods: true,
     phase: ({ awaitSystem }) => awaitSystem,
@@ -328,7 +351,7 @@ export const START_TABLE: readonly (StartRow | StartGroup)[] = [
     name: 'verify',
     description:
       'runs the checks and drills, and writes the report. In `up`, checks run at the same time as health-checks and connect, unless they need the load balancer',
-    after: ['connect', 'test-pods', 'cost', 'server-images', 'agent-images'],
+    after: ['connect', 'test-pods', 'cost', 'server-images', 'agent-images', 'reclaim-policies'],
     action: 'verify-ha',
     phase: () => undefined,
   },

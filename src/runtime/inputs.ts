@@ -26,6 +26,13 @@ export const inputRules = z.registry<{ rules: InputRules }, z.ZodObject>()
 /** Inputs whose faults have line numbers. They keep the empty lines at their start. */
 export const withLineNumbers = z.registry()
 
+/** Inputs that the word `none` returns to their default. They then count as given, although that default may be undefined. */
+export const unsetByNone = z.registry<{ isUnset: true }>()
+
+/** What `schema` gets for a value that the user has written. */
+export const withoutNone = <Value>(schema: z.ZodType | undefined, value: Value): Value | undefined =>
+  value === 'none' && schema && unsetByNone.get(schema) ? undefined : value
+
 function withRules<Inputs extends z.ZodObject>(inputs: Inputs, typed: readonly string[]): Inputs {
   const { rules } = inputRules.get<z.ZodObject>(inputs) ?? {}
   if (!rules) return inputs
@@ -62,11 +69,11 @@ export function parseInputs<Inputs extends z.ZodObject>(
   inputs: Inputs,
   values: Readonly<Record<string, string>>,
 ): Parsed<z.output<Inputs>> {
-  const given: Record<string, string> = {}
+  const given: Record<string, string | undefined> = {}
   for (const [name, text] of Object.entries(values)) {
     const schema = inputs.shape[name]
     const value = normalText(schema && withLineNumbers.has(schema) ? text : text.trimStart()).trimEnd()
-    if (value) given[name] = value
+    if (value) given[name] = withoutNone(schema, value)
   }
   const parsed = withRules(inputs, Object.keys(given)).safeParse(given, { reportInput: true })
   if (parsed.success) {

@@ -16,7 +16,7 @@ const BACKUPS = '--backup-to s3://acme --backup-every 6h'
 /** The commands behind each recorded account. `join HOSTNAME` runs the script of `invite` on one of the user's own machines. */
 const ACCOUNTS = {
   ec2: [
-    `up shop --servers 3 --ttl 30d ${SETTINGS} ${BACKUPS} --node-groups '[{name: db, count: 1, instance-type: m7i.large}]' --load-balancer internet-facing --allowed-cidrs 198.51.100.0/24,203.0.113.0/24 --tags team=shop --images ./first.tar`,
+    `up shop --servers 3 --ttl 30d ${SETTINGS} ${BACKUPS} --node-groups '[{name: db, count: 1, instance-type: m7i.large}]' --load-balancer internet-facing --allowed-cidrs 198.51.100.0/24,203.0.113.0/24 --expose 443 --tags team=shop --images ./first.tar`,
   ],
   own: [
     'invite shop --topology datacenter --servers 1 --agents 1',

@@ -1,11 +1,7 @@
-import { createHash } from 'node:crypto'
 import { describe, expect, test } from '@jest/globals'
-import { manifestsInput } from '../../src/settings/values/manifests.ts'
-import { SHARED_TOKEN } from '../migrations/recordings.ts'
-import { after, ONE, running, start } from './running.ts'
+import { after, ONE, running, type start } from './running.ts'
 
 const SIX = 'provision-nodes+bootstrap-first-server+join-servers+join-agents+install-cilium+verify-ha'
-const manifest = (name: string) => `'{apiVersion: v1, kind: Namespace, metadata: {name: ${name}}}'`
 
 describe('rke2-version on a running cluster', () => {
   const OLDER = `${ONE} --rke2-version v1.35`
@@ -72,22 +68,6 @@ describe('a fixed setting', () => {
     const { ok, refused } = await running(created)
     expect((await ok(`up shop ${same} --checks api`)).text).not.toMatch(/not applied|new setting/)
     await refused(`up shop ${other}`, 'settings-invalid', 'pod-security: a running cluster')
-  })
-
-  test('manifests may be repeated or left out, but not changed', async () => {
-    const { ok, refused } = await running(`${ONE} --manifests ${manifest('shop')}`)
-    await ok('up shop --checks api')
-    await refused(`up shop --manifests ${manifest('other')}`, 'settings-invalid', 'manifests: ', 'kubectl')
-    await ok(`up shop --manifests ${manifest('shop')} --checks api`)
-  })
-
-  test('without a record of its manifests, the cluster is asked for their checksums', async () => {
-    const { ok, refused, account } = await start({ from: `${SHARED_TOKEN}-small` })
-    const [applied = ''] = Object.values(manifestsInput.parse(manifest('shop').slice(1, -1)))
-    const checksum = createHash('sha256').update(applied).digest('hex')
-    account.scripts['addon-checksums'] = () => ({ 'own-manifests': checksum })
-    await refused(`up shop --manifests ${manifest('other')}`, 'settings-invalid', 'manifests: ', 'kubectl')
-    await ok(`up shop --manifests ${manifest('shop')} --checks api`)
   })
 })
 

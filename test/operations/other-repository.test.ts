@@ -134,3 +134,15 @@ test('another repository continues an interrupted bake', async () => {
   await wait('6m')
   await ok(`uses bake-image ${BLOG}`)
 })
+
+describe('a cluster that was created at a terminal', () => {
+  test('belongs to the first repository that changes it', async () => {
+    const { ok, refused } = await running()
+    await ok(`uses verify-ha shop --checks api ${BLOG}`)
+    expect((await ok(`uses cluster shop ${QUICK}`)).text).toContain('shop now belongs to acme/shop')
+    await refused(`uses teardown shop ${BLOG}`, 'cluster-owned', 'cluster-owner: acme/shop')
+    await ok(`uses cluster shop ${QUICK} ${GUEST}`)
+    await refused(`uses scale shop --agents 2 ${BLOG}`, 'cluster-owned')
+    await ok('down shop')
+  })
+})

@@ -45,12 +45,12 @@ test('when another node can’t start, the first server is not waited for', asyn
 })
 
 test('a second run changes nothing', async () => {
-  const { calls, context, sent, ran } = await fakeCluster()
+  const { calls, context, nextRun, sent, ran } = await fakeCluster()
   await runPhases(clusterPhases, context)
   const before = (await context.nodes()).servers.map((node) => node.instanceId)
   sent.length = 0
   calls.clear()
-  await runPhases(clusterPhases, context)
+  await runPhases(clusterPhases, await nextRun())
   expect(created(calls)).toEqual([])
   expect((await context.nodes()).servers.map((node) => node.instanceId)).toEqual(before)
   expect(ran(/^(start|join)-/)).toEqual([])

@@ -136,10 +136,9 @@ test.each([
   { servers: 1, agents: 0 },
   { servers: 1, agents: 1 },
 ])('a step that doesn’t know how many there are waits for no more: %j', async (counts) => {
-  const { context, contextOf, lines } = await fakeCluster(counts)
+  const { context, nextRun, lines } = await fakeCluster(counts)
   await runPhases([provisionNodes], context)
-  const withCounts = contextOf({ servers: 3, agents: 3 })
-  await expect(settledNodes(withCounts, ['server', 'agent'])).resolves.toEqual(await context.nodes())
+  await expect(settledNodes(await nextRun(), ['server', 'agent'])).resolves.toEqual(await context.nodes())
   expect(lines.join('\n')).not.toContain('all machines:')
 })
 

@@ -64,7 +64,14 @@ async function failure(work: () => Promise<unknown>) {
 function join(ssm: SSMClient) {
   skipWaits()
   const nodes = async () => ({ servers: [node], agents: [] })
-  const context = { spec: { timeout: 20 }, nodes, clock: systemClock, log: silentLog, signal }
+  const context = {
+    spec: { timeout: 20 },
+    changes: { pending: [] },
+    nodes,
+    clock: systemClock,
+    log: silentLog,
+    signal,
+  }
   return failure(() => awaitJoined({ ...context, runner: ssmRunner({ ...context, ssm }) } as Context, node))
 }
 

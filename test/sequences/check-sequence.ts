@@ -8,7 +8,7 @@ import { checkOnDrifted } from './drift/check-drift.ts'
 import { checkLater } from './drift/check-later.ts'
 import { checkTogether } from './drift/check-together.ts'
 import { driftsOf } from './drift/drifts.ts'
-import { adviceIn, adviceWorks } from './invariants/advice-works.ts'
+import { adviceIn, adviceOfRefusal, adviceWorks } from './invariants/advice-works.ts'
 import { allListed } from './invariants/all-listed.ts'
 import { asPlanned, dryRunOf } from './invariants/as-planned.ts'
 import { endKept } from './invariants/end-kept.ts'
@@ -55,6 +55,8 @@ interface Session extends Outcome {
   config: Command['config']
   /** Whether the last step was an `up` that has left the cluster `shop` working. */
   isFresh: boolean
+  /** Whether the last command has ended with 0. */
+  hasSucceeded?: boolean
 }
 
 const INVARIANTS = [
@@ -154,7 +156,7 @@ function coveredBy({ line: { isAction, command, options }, operation, result, ha
 /** The codes of refusals that the sequences must meet. */
 const REFUSALS = ['cluster-owned', 'ttl-required', 'confirmation-required']
 
-async function checkCommand(session: Session, command: Command, isRecommended = false): Promise<void> {
+async function checkCommand(session: Session, command: Command, isRecommended = false): Promise<Turn> {
   const turn = await takeTurn(session, command, isRecommended)
   const { line, operation, result, after } = turn
   session.text = result.text
@@ -162,14 +164,28 @@ async function checkCommand(session: Session, command: Command, isRecommended = 
   if (isDryRun(turn)) session.violations.push(...unchanged(result, turn.before, after))
   session.requests = turn.requests
   if (result.interruptedAt && command.interrupt) session.covered.add(command.interrupt.signal)
+  session.hasSucceeded = hasSucceeded(turn)
   session.isFresh = hasSucceeded(turn) && operation === 'up' && own(turn, after)[0]?.cluster === 'shop'
   for (const code of REFUSALS)
     if (result.errors.some((error) => error.code === code)) session.covered.add(code)
-  if (!hasSucceeded(turn)) return
+  if (!hasSucceeded(turn)) return turn
   for (const name of coveredBy(turn)) session.covered.add(name)
   const works = ['up', 'scale', 'upgrade', 'recover', 'install-cilium'].includes(operation)
   if (works && own(turn, after).every(({ isReady }) => isReady))
     session.requests = withDefaults(session.requests, line.cluster ?? '', after)
+  return turn
+}
+
+/** Runs a command. If it is refused, the user follows the advice, and must not meet the same refusal again. */
+async function checkWithAdvice(session: Session, command: Command): Promise<void> {
+  const turn = await checkCommand(session, command)
+  const line = session.violations.length || turn.hasFaults ? undefined : adviceOfRefusal(turn)
+  if (!line) return
+  const [{ code }] = turn.result.errors
+  const { result } = await checkCommand(session, { line })
+  session.covered.add('advice of a refusal')
+  if (result.errors.some((error) => error.code === code))
+    session.violations.push([`the advice of ${code} leads to the same refusal`, line])
 }
 
 async function checkList(session: Session): Promise<void> {
@@ -228,7 +244,8 @@ async function checkEnding(
 ): Promise<void> {
   const { play: user, isFresh, transcript, covered } = session
   const isOwn = user.machines('shop').some(({ instanceId }) => instanceId.startsWith('mi-'))
-  if ((later !== 'time' && !isFresh) || (later === 'restore' && isOwn)) return
+  const mayFollow = later === 'time' || (later === 'replace' ? session.hasSucceeded : isFresh)
+  if (!mayFollow || (['restore', 'replace'].includes(later) && isOwn)) return
   const { violations, results } = await checkLater(user, later, nth)
   transcript.push(
     `# ${later} ${nth}`,
@@ -240,7 +257,7 @@ async function checkEnding(
 
 async function checkStep(session: Session, step: Step): Promise<void> {
   const { play: user, transcript } = session
-  if ('line' in step) return checkCommand(session, step)
+  if ('line' in step) return checkWithAdvice(session, step)
   if ('follow' in step) return checkAdvice(session, step.follow)
   // Advice is for the state in which it is read.
   session.text = ''

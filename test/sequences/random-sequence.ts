@@ -344,6 +344,23 @@ const laterEnding = fc
   .record({ later: fc.constantFrom('restore', 'jobs', 'kill'), nth: fc.nat(7) })
   .map((step) => [{ line: 'up shop --ttl 1d --timeout 5m' }, step])
 
+/** Backups are scheduled, a setting changes, and then the cluster is restored. */
+const replacement = fc
+  .tuple(
+    fc.constantFrom(
+      "upgrade shop --rke2-config '{kubelet-arg: [max-pods=120]}'",
+      'upgrade shop --rke2-config none',
+      'uses scale shop --servers 1 --agents 2 --confirm shop',
+      'scale shop --servers 3',
+    ),
+    fc.nat(1),
+  )
+  .map(([line, nth]) => [
+    { line: 'up shop --ttl 1d --backup-to s3://acme --timeout 5m' },
+    { line },
+    { later: 'replace', nth },
+  ])
+
 const neighbour = fc.record({
   arrives: fc.constantFrom('first', 'second', 'last', 'late'),
   machine: fc.constantFrom('running', 'stopped', 'none'),
@@ -374,8 +391,12 @@ export const randomSequence = fc
     neighbour,
     controllers,
     sometimes(10, failedLaunch),
+    sometimes(40, replacement),
   )
-  .map(([one, drifted, later, neighbour, controllers, failed]): Sequence => {
-    const { steps, ...account } = failed ?? { ...one, steps: [...one.steps, ...(drifted ?? later ?? [])] }
+  .map(([one, drifted, later, neighbour, controllers, failed, replaced]): Sequence => {
+    const { steps, ...account } = failed ?? {
+      ...one,
+      steps: [...one.steps, ...(drifted ?? later ?? replaced ?? [])],
+    }
     return { ...account, neighbour, controllers, steps: [...steps, { later: 'time', nth: 0 }] }
   })

@@ -20,7 +20,7 @@ export const OPERATIONS = [
   ...['uses install-cilium', 'reset-members', 'upgrade-rke2', 'restore-snapshot', 'drain-node', 'leave-etcd'],
   ...['up --config', 'load', 'exec', 'node-setup', 'invite', 'restore-machine', 'powered off', 'faults'],
   ...[`from ${HASHED_SETTINGS}`, `from ${SHARED_TOKEN}`, 'SIGINT', 'SIGKILL', 'drift', 'together'],
-  ...['time', 'restore', 'jobs', 'kill'],
+  ...['time', 'restore', 'replace', 'jobs', 'kill', 'advice of a refusal'],
   ...['cluster-owned', 'up --cluster-owner', 'ttl-required', 'confirmation-required'],
 ]
 
@@ -54,6 +54,13 @@ export const UNDISTURBED: Record<string, Sequence> = {
       { shutDown: ['shop-agent-1'] },
       { line: 'up shop --cluster-owner acme/shop' },
       { line: 'down shop' },
+    ],
+  },
+  'a refusal, and a restore after a change': {
+    steps: [
+      { line: 'up shop --servers 1 --agents 1 --backup-to s3://acme' },
+      { line: "upgrade shop --rke2-config '{debug: true}'" },
+      { later: 'replace', nth: 0 },
     ],
   },
   'what deletes later': {

@@ -75,10 +75,6 @@ async function bootstrap(
   if ('error' in plan) throw new UserError(plan.error, { code: 'first-server-blocked', hint: plan.hint })
   if ('member' in plan) {
     context.log.info(`${plan.member.name} has already joined`, nodesAre('joined', [plan.member]))
-    if (Object.keys(context.spec.manifests).length)
-      context.log.info(
-        'manifests are only applied when a cluster is created. Apply later changes with kubectl',
-      )
     return await publishFirst(context, plan.member)
   }
   if ('resume' in plan) return await publishFirst(context, await resume(context, plan.resume, first))

@@ -85,6 +85,6 @@ export function assertLifetimeChosen({ changes, spec: { clusterName } }: Resolve
     })
   throw new UserError(`ttl or protect is required, because ${clusterName} keeps running after this run`, {
     code: 'ttl-required',
-    hint: `Nothing was created. Add the time after which its machines and disks are deleted, such as ${settingOf('ttl', '4h')} or ${settingOf('ttl', '30d')}. To keep it until you delete it, add ${settingOf('protect', true)}.`,
+    hint: `Nothing was ${changes.view.hasNodes ? 'changed' : 'created'}. Add the time after which its machines and disks are deleted, such as ${settingOf('ttl', '4h')} or ${settingOf('ttl', '30d')}. To keep it until you delete it, add ${settingOf('protect', true)}.`,
   })
 }

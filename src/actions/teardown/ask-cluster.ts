@@ -9,6 +9,9 @@ import { failuresOf, firstLineOf } from '../../runtime/errors.ts'
 // Machines cost money while a deletion waits. With the cancellation of the command, it waits 30 s at most.
 const ANSWER_MS = 20_000
 
+/** The reason for no answer, if nothing can change in the cluster any more. */
+export const ALL_OFF = 'no server was running'
+
 /**
  * Asks the servers which of these volumes and load balancers their cluster lists. The first answer counts. Throws only if the run is cancelled.
  * @returns the answer, or why there is none
@@ -24,7 +27,7 @@ export async function askCluster(
   try {
     const machines = await findMachines(aws, cluster)
     const servers = machines.filter(({ role, state }) => role === 'server' && state === 'running')
-    if (!servers.length) return { unanswered: 'no server was running' }
+    if (!servers.length) return { unanswered: ALL_OFF }
     return { answer: await Promise.any(servers.map(ask)) }
   } catch (error) {
     signal.throwIfAborted()

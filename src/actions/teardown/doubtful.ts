@@ -8,7 +8,12 @@ import {
 import { kubernetesTag, tagKeys, timeTag } from '../../decisions/state/tags.ts'
 import { optional } from '../../platform/aws/call-options.ts'
 import type { Leftover } from '../../platform/aws/leftover.ts'
-import { findSnapshots, findUnownedVolumes, volumesBy } from '../../platform/aws/leftovers.ts'
+import {
+  findRetainedVolumes,
+  findSnapshots,
+  findUnownedVolumes,
+  volumesBy,
+} from '../../platform/aws/leftovers.ts'
 import { warnUnlisted } from './find-resources.ts'
 import { resourceIds } from './kind.ts'
 import { monthlyCost } from './monthly-cost.ts'
@@ -37,7 +42,8 @@ export async function findDoubtful(
   const { aws, cluster, log } = context
   const { spared, retained = [], startedAt, unanswered } = scope
   const attached = untagged.filter(({ type }) => type === 'volume')
-  const [stillThere, detached, snapshots] = await Promise.all([
+  const [kept, stillThere, detached, snapshots] = await Promise.all([
+    findKeptVolumes(context, cluster),
     volumesBy(aws.ec2, 'volume-id', resourceIds(attached)).catch(() => attached),
     findUnownedVolumes(optional(aws.ec2)).catch(warnUnlisted(log, 'volumes of persistent volume claims')),
     findSnapshots(optional(aws.ec2), cluster).catch(warnUnlisted(log, `snapshots of ${cluster}`)),
@@ -78,8 +84,29 @@ export async function findDoubtful(
         some.flatMap((one) => (one.type ? describe(one, one.type, why) : [])),
       ),
       ...snapshots.map((one) => describe(one, 'snapshot', ofSnapshots)),
+      ...kept,
     ]),
   )
+}
+
+/** The volumes that earlier deletions have kept, with their prices. Warns if they can't be listed, and never throws. @param cluster undefined for all */
+export async function findKeptVolumes(
+  { aws, log }: Pick<TeardownContext, 'aws' | 'log'>,
+  cluster?: string,
+): Promise<Doubtful[]> {
+  const volumes = await findRetainedVolumes(optional(aws.ec2), cluster).catch(
+    warnUnlisted(log, 'volumes that were kept'),
+  )
+  const describe = async (one: Leftover): Promise<Doubtful> => ({
+    cluster: one.tags[tagKeys.cluster] ?? '',
+    kind: 'volume',
+    id: one.id,
+    name: nameOf(one),
+    why: `Kept when its cluster was deleted. It is listed for as long as it has the tag ${tagKeys.cluster}.`,
+    usdPerMonth: await monthlyCost(aws, { ...one, kind: 'volume' }),
+    command: deletionCommand('volume', one, aws.region),
+  })
+  return Promise.all(volumes.map(describe))
 }
 
 /** The EBS CSI driver tags a volume with the claim that it was created for. */

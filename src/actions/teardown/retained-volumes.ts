@@ -1,6 +1,7 @@
 import type { TeardownContext } from '../../context/teardown-context.ts'
 import {
   isPersistentVolume,
+  markedVolumes,
   mayRetain,
   RETAINED_TAG,
   reasonToRetain,
@@ -10,7 +11,7 @@ import { hasOurTag } from '../../platform/aws/leftover.ts'
 import { tagResources } from '../../platform/aws/leftovers.ts'
 import { firstLineOf, UserError } from '../../runtime/errors.ts'
 import { step } from '../../runtime/next-step.ts'
-import { askCluster } from './ask-cluster.ts'
+import { ALL_OFF, askCluster } from './ask-cluster.ts'
 import { resourceIds } from './kind.ts'
 import type { Scope } from './scope.ts'
 
@@ -28,8 +29,9 @@ export async function withoutRetained(context: TeardownContext, scope: Scope): P
     released: 'Its PersistentVolume was deleted and has left it behind, as the reclaim policy Retain does.',
     unknown: `Its reclaim policy may be Retain: the cluster could not be asked (${unanswered}).`,
   }
+  const marked = markedVolumes(unanswered === ALL_OFF ? volumes : [])
   const retained = volumes.flatMap((one) => {
-    const reason = reasonToRetain(one, answer)
+    const reason = reasonToRetain(one, marked.listed.includes(one.id) ? marked : answer)
     return reason ? { ...one, why: reasons[reason] } : []
   })
   return { ...scope, retained, search: { ...scope.search, except: resourceIds(retained) } }

@@ -1,4 +1,5 @@
 import { compact } from '../../runtime/compact.ts'
+import { ALLOWED } from '../../settings/table/access.ts'
 import { allSettings, type InputError, type Settings } from '../../settings/table/settings.ts'
 import { chosenMachines } from '../../settings/table/topology.ts'
 import { nodePortOf } from '../../settings/values/exposed-ports.ts'
@@ -64,7 +65,10 @@ export function exposeFaults(settings: Partial<Settings>): InputError[] {
   const { expose = [], 'expose-cidrs': ranges = [], 'cluster-name': name = '' } = settings
   if (!expose.length)
     return compact([
-      ranges.length && { input: 'expose-cidrs', message: 'has no effect without expose. Remove it' },
+      ranges.some((range) => range !== ALLOWED) && {
+        input: 'expose-cidrs',
+        message: 'has no effect without expose. Set it to none',
+      },
     ])
   const { balancer } = chosenMachines(settings)
   if (balancer !== 'nlb') return [{ input: 'expose', message: WITHOUT_NLB[balancer] }]

@@ -182,7 +182,7 @@ export function describeTrouble(one: ComponentProblem): string {
 /** The next step. */
 export function remedyOf(one: ComponentProblem): string {
   if (isManifest(one))
-    return 'Correct that object. If a later step installs its kind, apply the object in that step instead of in manifests.'
+    return 'Correct that object in manifests. If a later step installs its kind, apply the object in that step instead, and set manifests to the others, or to none.'
   if (one.state === 'denied') return 'Allow that connection, or leave kube-system out of the policy.'
   if (one.state === 'unpulled')
     return 'Check the image’s name, and that nodes reach its registry or a mirror.'

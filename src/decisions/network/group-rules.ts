@@ -1,5 +1,5 @@
 import { distinct } from '../../runtime/distinct.ts'
-import { RUNNER } from '../../settings/table/access.ts'
+import { ALLOWED, RUNNER } from '../../settings/table/access.ts'
 import type { ClusterSpec } from '../../settings/table/spec.ts'
 import { EXPOSED, exposingRules } from '../../settings/values/exposed-ports.ts'
 import { BALANCED_PORTS, INGRESS_RULES, isBalanced } from './port-matrix.ts'
@@ -35,7 +35,7 @@ export function requestedRanges({
   expose,
   exposeCidrs,
 }: Omit<AccessSpec, 'portsBetweenNodes'>) {
-  const exposed = exposeCidrs.length ? exposeCidrs : allowedCidrs
+  const exposed = distinct(exposeCidrs.flatMap((range) => (range === ALLOWED ? allowedCidrs : range)))
   return { allowed: allowedCidrs, exposed: expose.length ? exposed : [] }
 }
 

@@ -5,6 +5,8 @@ import { BACKSTOP_SECONDS, NEVER, timeFrom, UNLIMITED } from './expiry.ts'
 export interface LifetimeRequest {
   /** Seconds. */
   readonly ttl?: number | undefined
+  /** Whether `ttl` is `none`. */
+  readonly removesTtl?: boolean
   readonly protect?: boolean | undefined
   /** Whether `confirm` repeats the cluster's name. */
   readonly isConfirmed?: boolean | undefined
@@ -41,6 +43,7 @@ export function decideLifetime(request: LifetimeRequest, cluster: LifetimeFacts,
   const { ttl, protect, isConfirmed } = request
   if (protect) return endsAt(NEVER)
   if (cluster.expiresAt === NEVER) return protect === false ? liftProtection(ttl, cluster, now) : UNCHANGED
+  if (request.removesTtl) return withoutEnd(cluster, now)
   if (ttl === undefined) return decideWithoutTtl(cluster, now)
   const endsEarlier = timeFrom(now, ttl) < (cluster.expiresAt ?? now)
   return endsEarlier && cluster.mayHaveData && !isConfirmed
@@ -54,7 +57,11 @@ const endsAt = (expiresAt: number): Lifetime => ({ outcome: 'set', expiresAt })
 
 /** A stored `ttl` doesn't count here: it was chosen before somebody found the cluster worth protecting. */
 function liftProtection(ttl: number | undefined, cluster: LifetimeFacts, now: number): Lifetime {
-  if (ttl !== undefined) return endsAt(timeFrom(now, ttl))
+  return ttl === undefined ? withoutEnd(cluster, now) : endsAt(timeFrom(now, ttl))
+}
+
+/** Only `protect` keeps machines that cost money for ever. */
+function withoutEnd(cluster: LifetimeFacts, now: number): Lifetime {
   if (cluster.isFree) return endsAt(UNLIMITED)
   return cluster.isDeletedWithJob ? endsAt(timeFrom(now, BACKSTOP_SECONDS)) : TTL_REQUIRED
 }

@@ -22,15 +22,14 @@ export const runRepository = ({ run, repository }: Creator): string | undefined 
   repository.includes('/') && (GITHUB_RUN.test(run) || GITLAB_PIPELINE.test(run)) ? repository : undefined
 
 /**
- * The repository that owns what `creator` has created, if `caller` may not use it. Letter case doesn't count on GitHub or GitLab.
+ * The repository `owner`, if `caller` may not use what it owns. Letter case doesn't count on GitHub or GitLab.
  * @param named the input `cluster-owner`
  */
 export function foreignOwner(
-  creator: Creator | undefined,
+  owner: string | undefined,
   caller: Creator,
   named: string | undefined,
 ): string | undefined {
-  const owner = creator && runRepository(creator)
   const allowed = [runRepository(caller), named].flatMap((name) => name?.toLowerCase() ?? [])
   return owner && allowed.length && !allowed.includes(owner.toLowerCase()) ? owner : undefined
 }

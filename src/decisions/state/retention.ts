@@ -36,3 +36,10 @@ export function reasonToRetain(
   // With the policy Delete, the driver would have deleted the volume together with its PersistentVolume.
   return volumes.listed.includes(id) || users.length ? undefined : 'released'
 }
+
+/** What servers have noted on the volumes while they shut down. It only holds as long as none of them runs. */
+export function markedVolumes(volumes: readonly Created[]): ListedVolumes {
+  const withPolicy = (...policies: string[]) =>
+    volumes.filter(({ tags }) => policies.includes(tags[tagKeys.reclaimPolicy] ?? '')).map(({ id }) => id)
+  return { listed: withPolicy('Delete', 'Retain'), retained: withPolicy('Retain') }
+}

@@ -42,10 +42,14 @@ export const tagKeys = {
   timerWaits: 'rke2-action:timer-waits',
   /** On a machine: what `protect` or a long lifetime has switched on in EC2. Only that is switched off again. */
   protection: 'rke2-action:protection',
+  /** On an EBS volume: the reclaim policy that it had when a server shut down. */
+  reclaimPolicy: 'rke2-action:reclaim-policy',
   /** On the user's own machines: the cluster's expiry is one that somebody chose, or it has none. A sweep can't read the settings. */
   ttlChecked: 'rke2-action:ttl-checked',
   /** On the join token: the run that `teardown: on-failure` may delete the cluster for, as it did not work before. */
   startedBy: 'rke2-action:started-by',
+  /** On the join token of a cluster that no repository has created: the first one that has changed it. */
+  adoptedBy: 'rke2-action:adopted-by',
   /** On the join token: the run and attempt whose job started the cluster, and then failed or was cancelled. */
   failedIn: 'rke2-action:failed-in',
   /** On a machine that a drill has powered off, until it is started again. */

@@ -49,17 +49,19 @@ export const flag = z
 
 const SECONDS = { s: 1, m: 60, h: 3600, d: 86_400 } as const
 
-/** `90s`, `15m`, `2h`, `1d` → seconds. Also accepts `0s`. */
-export const durationOrNone = text(
-  /^(0|[1-9]\d*)[smhd]$/,
-  'must be a number with s, m, h or d, such as 90s, 15m, 2h',
-)
-  .check(hasSixDigitsAtMost)
-  .transform((time) => Number(time.slice(0, -1)) * SECONDS[time.at(-1) as keyof typeof SECONDS])
-  .register(valueKinds, { kind: 'duration' })
+const durationMatching = (form: RegExp) =>
+  text(form, 'must be a number with s, m, h or d, such as 90s, 15m, 2h')
+    .check(hasSixDigitsAtMost)
+    .transform((time) =>
+      time === 'none' ? 0 : Number(time.slice(0, -1)) * SECONDS[time.at(-1) as keyof typeof SECONDS],
+    )
+    .register(valueKinds, { kind: 'duration' })
+
+/** `90s`, `15m`, `2h`, `1d` → seconds. `0s` and `none` are 0. */
+export const durationOrNone = durationMatching(/^((0|[1-9]\d*)[smhd]|none)$/)
 
 /** A duration longer than 0, in seconds. */
-export const duration = durationOrNone.refine((seconds) => seconds > 0, {
+export const duration = durationMatching(/^(0|[1-9]\d*)[smhd]$/).refine((seconds) => seconds > 0, {
   error: 'must be longer than 0, such as 90s, 15m, 2h',
 })
 

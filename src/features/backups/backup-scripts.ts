@@ -7,12 +7,15 @@ import snapshots from '../../platform/nodes/scripts/shared/snapshots.py'
 import ssmEndpoint from '../../platform/nodes/scripts/shared/ssm-endpoint.py'
 import backupFiles from './scripts/backup-files.py'
 import installBody from './scripts/install-backup.sh'
+import removeBody from './scripts/remove-backup.sh'
 import s3Client from './scripts/s3-client.py'
 import saveSnapshotBody from './scripts/save-snapshot.sh'
 import takeBackupBody from './scripts/take-backup.py'
 
 export const backupProgram = () =>
   linkPython([ssmEndpoint, signRequest, s3Client, backupFiles, snapshots, takeBackupBody].join('\n'))
+
+const packedProgram = () => gzipSync(backupProgram()).toString('base64')
 
 /** Long enough for a database of several gigabytes. */
 export const SNAPSHOT_SECONDS = 3600
@@ -39,10 +42,29 @@ export const installBackup = (config: BackupConfig) =>
     body: installBody,
     answer: z.object({}),
     settings: {
-      PROGRAM: gzipSync(backupProgram()).toString('base64'),
+      PROGRAM: packedProgram(),
       BACKUP_CONFIG: JSON.stringify(config),
       SCHEDULED: String(config.everySeconds > 0),
     },
+  })
+
+/** Ends a server's schedule, and makes it forget its destination. Deletes no backup. */
+export const removeBackupProgram = () =>
+  defineScript({ name: 'remove-backup', body: removeBody, answer: z.object({}) })
+
+const bucketContent = z.object({
+  /** The newest whole backup of this cluster; null if there is none. */
+  newest: z.object({ place: z.string(), ageSeconds: z.number() }).nullable(),
+})
+export type BucketContent = z.output<typeof bucketContent>
+
+/** Lists the bucket with the server's role. The answer is null if it has no bucket. It brings the program along, as the installed one may be older. */
+export const findNewestBackup = () =>
+  defineScript({
+    name: 'find-newest-backup',
+    body: 'cd "$OWN_DATA/backups"\npython3 -IS -c "$(base64 -d <<<"$PROGRAM" | gunzip)" newest >&3',
+    answer: bucketContent.nullable(),
+    settings: { PROGRAM: packedProgram() },
   })
 
 const takenBackup = z.object({

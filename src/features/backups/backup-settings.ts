@@ -1,20 +1,29 @@
 import * as z from 'zod'
 import { s3UrlFault } from '../../decisions/values/s3-url.ts'
 import { checked, count, duration, durationOrNone, flag } from '../../decisions/values/values.ts'
-import { NEW_CLUSTER, OF_THE_ORIGIN, OF_THE_SITE, type Setting } from '../../settings/table/setting.ts'
+import { NEW_CLUSTER, OF_THE_ORIGIN, type RestoreKind, type Setting } from '../../settings/table/setting.ts'
 
 export const MOST_BACKUPS = 1000
 const USUAL_BACKUPS = 14
+const DAY = 86_400
+
+/** A test would leave its backups in the original's bucket. */
+const keepsBackingUp = ({ isIsolated, isTest }: RestoreKind) => !isIsolated && !isTest
 
 /** Backups of a cluster, and a new cluster from one. */
 export const backupSettings = {
   'backup-to': {
     schema: checked(s3UrlFault).optional(),
     description:
-      'Where to store backups: s3://BUCKET/FOLDER. Each cluster gets a subfolder. The cluster remembers it.',
+      'Where to store backups: s3://BUCKET/FOLDER. Each cluster gets a subfolder. The cluster remembers it, until you set `none`.',
     onChange: 'applied',
     unset: 'none',
-    inRestore: OF_THE_SITE,
+    brings(destination, { settings, intent }) {
+      if (!destination) return { 'backup-every': undefined }
+      // `backup` takes one itself, and a schedule that nobody asked for would prune it.
+      return intent === 'use' || settings['backup-every'] !== undefined ? {} : { 'backup-every': DAY }
+    },
+    inRestore: keepsBackingUp,
     inCopy: 'backups',
     actions: ['backup'],
     valueName: 'S3-URL',
@@ -22,13 +31,13 @@ export const backupSettings = {
   },
   'backup-every': {
     schema: durationOrNone
-      .refine((seconds) => seconds === 0 || seconds >= 60, 'must be at least 1m, or 0s')
+      .refine((seconds) => seconds === 0 || seconds >= 60, 'must be at least 1m, or none')
       .optional(),
     description:
-      'Backup interval, such as 6h, or 1d for midnight UTC. 0s ends scheduled backups. Requires `backup-to`.',
+      'Backup interval, such as 6h, or 1d for midnight UTC. `none` ends scheduled backups. Requires `backup-to`. Default: `1d`, but the action `backup` starts no schedule unasked.',
     onChange: 'applied',
     unset: 'its-default',
-    inRestore: OF_THE_SITE,
+    inRestore: keepsBackingUp,
     inCopy: 'backups',
     actions: ['backup'],
     steps: ['install-cilium'],

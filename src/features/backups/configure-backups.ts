@@ -43,7 +43,10 @@ export function reportSchedule(context: Context): void {
 }
 
 /** Gives the servers all that a backup needs, and starts their schedule. @returns the servers that were configured, at least one */
-export async function configureBackups(context: ResolvedContext): Promise<ClusterNode[]> {
+export async function configureBackups(
+  context: ResolvedContext,
+  settings = context.changes.after,
+): Promise<ClusterNode[]> {
   const { spec, runner, log } = context
   const { servers } = await context.nodes()
   const running = servers.filter(({ state }) => state === 'running')
@@ -57,7 +60,7 @@ export async function configureBackups(context: ResolvedContext): Promise<Cluste
   if (place) await ensurePolicies(context)
   const script = permitBackups(context, {
     ...destination,
-    ...(await sealCluster(context)),
+    ...(await sealCluster(context, settings)),
     everySeconds: spec.backupEvery ?? 0,
     servers: servers.map(({ instanceId }) => instanceId),
   })
@@ -71,8 +74,8 @@ export async function configureBackups(context: ResolvedContext): Promise<Cluste
   return ready
 }
 
-async function sealCluster(context: ResolvedContext) {
-  const { aws, clock, spec, log, changes } = context
+async function sealCluster(context: ResolvedContext, settings: string) {
+  const { aws, clock, spec, log } = context
   const { clusterName: cluster, registries } = spec
   const [key, token] = await Promise.all([ensureKey(context), readSecret(aws.ssm, names.token(cluster))])
   if (!token)
@@ -83,7 +86,7 @@ async function sealCluster(context: ResolvedContext) {
   log.secret(key)
   log.secret(token)
   const isProtected = (await context.nodes()).servers.some(({ expiresAt }) => expiresAt === NEVER)
-  const sealed = sealSecrets(key, { token, registries, settings: changes.after, isProtected })
+  const sealed = sealSecrets(key, { token, registries, settings, isProtected })
   // For a server that misses this change, and reads it in the next backup.
   const change = { keep: spec.backupKeep, configuredAt: clock.now() }
   return {

@@ -28,7 +28,7 @@ import { type BackupSnapshot, restoreFaults } from './restore-faults.ts'
 export async function prepareRestore(given: OpenedContext, requested: Requested): Promise<Requested> {
   const { 'restore-from': source }: Partial<Settings> = requested.chosen
   if (source === undefined) return requested
-  const { place, isolate, isComplete } = await findEarlier(given, source, requested.chosen)
+  const { place, isolate, isComplete, token } = await findEarlier(given, source, requested.chosen)
   const chosen: Partial<Settings> = {
     ...(place && { isolate }),
     ...requested.chosen,
@@ -38,11 +38,17 @@ export async function prepareRestore(given: OpenedContext, requested: Requested)
   const conflicts = backupFaults(chosen)
   if (conflicts.length) throw settingsError(conflicts)
 
-  const restore = await runPhase('restore', given, (own) => checkSnapshot(own, place ?? source, chosen))
+  const restore = await runPhase('restore', given, (own) =>
+    checkSnapshot(own, place ?? source, { chosen, formerToken: token }),
+  )
   return { ...requested, chosen, restore }
 }
 
-async function checkSnapshot(own: OpenedContext, source: string, chosen: Partial<Settings>) {
+async function checkSnapshot(
+  own: OpenedContext,
+  source: string,
+  { chosen, formerToken }: { chosen: Partial<Settings>; formerToken: string | undefined },
+) {
   const startedAt = own.clock.now()
   const snapshot = await readSnapshot(own, source)
   const { token, settings, registries, isProtected = false } = await findSecrets(own, snapshot)
@@ -58,6 +64,7 @@ async function checkSnapshot(own: OpenedContext, source: string, chosen: Partial
     cluster: snapshot.record?.cluster,
     settings: { ...parseSettings(settings), registries },
     isProtected,
+    sharesToken: token === formerToken,
     fixed: { ...ranges, 'rke2-version': rke2Version },
   }
   return { snapshot, token, startedAt, original }
@@ -93,7 +100,7 @@ async function findEarlier(context: OpenedContext, source: string, chosen: Parti
       `restore-from: ${cluster} already exists${place ? `, restored from ${place}` : ''}, and a restore can only create a new cluster`,
       { code: 'cluster-exists', hint: 'Choose another cluster-name. Nothing was changed.' },
     )
-  return { place, isolate: kept.isolate, isComplete }
+  return { place, isolate: kept.isolate, isComplete, token }
 }
 
 async function findSecrets(

@@ -1,4 +1,5 @@
-import { answers, type NodeAnswer } from '../../actions/verify-ha/checks/probes/query-nodes.ts'
+import type { CheckContext } from '../../actions/verify-ha/checks/probes/check-context.ts'
+import { answers, type NodeAnswer, queryNodes } from '../../actions/verify-ha/checks/probes/query-nodes.ts'
 import type { ServerProbe } from '../../actions/verify-ha/checks/probes/server-script.ts'
 import {
   type Check,
@@ -14,6 +15,7 @@ import { formatAge } from '../../decisions/values/format-age.ts'
 import { step } from '../../runtime/next-step.ts'
 import { pluralize } from '../../runtime/pluralize.ts'
 import { tidyWarning } from './backup-record.ts'
+import { type BucketContent, findNewestBackup } from './backup-scripts.ts'
 import { LOST_KEY, RESCUE } from './backup-secrets.ts'
 import { evaluateCopies, LATE_SECONDS, readCopies, type ServerCopies } from './snapshot-copies.ts'
 
@@ -26,7 +28,8 @@ export const snapshots: Check = {
   repairable: true,
   async run({ servers, context }) {
     const probes = await servers('etcd')
-    const verdict = evaluateSnapshots(probes, await readCopies(context, probes))
+    const [copies, bucket] = await Promise.all([readCopies(context, probes), readBucket(context, probes)])
+    const verdict = evaluateSnapshots(probes, copies, bucket)
     const hasBackups = answers(probes).some(({ answer }) => answer.snapshots.backup)
     if (verdict.status === 'fail') return verdict
     const evidence = [verdict.detail, ...(verdict.evidence ?? [])]
@@ -55,19 +58,32 @@ export const snapshots: Check = {
   },
 }
 
+type BucketAnswer = NodeAnswer<BucketContent | null>
+
+/** Asks a server that knows of a backup in S3 what is there now. A role that only verifies may not list the bucket. */
+async function readBucket(
+  context: CheckContext,
+  servers: readonly NodeAnswer<ServerProbe>[],
+): Promise<BucketAnswer | undefined> {
+  const server = answers(servers).find(({ answer }) => answer.snapshots.backup?.place.startsWith('s3:'))
+  return server && (await queryNodes(context, findNewestBackup(), [server.node]))[0]
+}
+
 type Snapshots = ServerProbe['snapshots'] & { readonly name: string }
 
 export function evaluateSnapshots(
   servers: readonly NodeAnswer<ServerProbe>[],
   copies: readonly ServerCopies[] = [],
+  bucket?: BucketAnswer,
 ): Verdict {
   const incomplete = noAnswer(servers)
   if (incomplete) return incomplete
   const found = answers(servers).map(({ node: { name }, answer }) => ({ name, ...answer.snapshots }))
   const onDisks = evaluateOnDisks(found)
   const own = found.some(({ s3 }) => s3) ? withCopies(onDisks, evaluateCopies(copies)) : onDisks
-  const backups = evaluateBackups(
+  const backups = evaluateWithBucket(
     found.flatMap(({ name, upSeconds, backup }) => (backup ? { name, upSeconds, ...backup } : [])),
+    bucket,
   )
   if (!backups) return own
   if (backups.status !== 'fail' && (own.status === 'warn' || own.status === 'fail'))
@@ -159,6 +175,32 @@ const MAX_DELAY_SECONDS = 3600
 
 // Servers that were off notice within minutes that a backup is due.
 const CATCH_UP_SECONDS = 600
+
+/** A backup counts only while it is in the bucket. */
+function evaluateWithBucket(
+  servers: readonly Backups[],
+  bucket: BucketAnswer | undefined,
+): Verdict | undefined {
+  const known = evaluateBackups(servers)
+  if (!bucket) return known
+  if ('reason' in bucket)
+    return known?.status === 'fail'
+      ? known
+      : warn(
+          'backups-unknown',
+          `${bucket.node.name} could not list the bucket, so the backups may be gone: ${bucket.reason}`,
+          `Run ${step('backup')} to take a backup now, or to see why it fails.`,
+        )
+  if (!bucket.answer) return known
+  const { newest } = bucket.answer
+  if (newest) return evaluateBackups(servers.map((server) => ({ ...server, ...newest })))
+  return fail(
+    'backups-missing',
+    'the backups were deleted, or their bucket was, so the cluster can’t be restored',
+    `Check the bucket and its lifecycle rules, and run ${step('backup')}. To do without backups, run ${step('cluster', { 'backup-to': 'none' })}.`,
+    { isAnswered: true, isFinal: true },
+  )
+}
 
 /** What the servers know of backups. Undefined if none of them was ever asked for one. */
 export function evaluateBackups(servers: readonly Backups[]): Verdict | undefined {

@@ -1,16 +1,21 @@
 import type { Context, ResolvedContext } from '../../context/context.ts'
 import { ownerTags } from '../../context/ownership.ts'
 import { runPhase } from '../../context/phase.ts'
+import { NEVER } from '../../decisions/state/expiry.ts'
 import { names } from '../../decisions/state/names.ts'
 import type { ClusterNode } from '../../decisions/state/nodes.ts'
-import { readSecret, writeSecret } from '../../platform/aws/parameters.ts'
+import { readSecret, replaceSecret, writeSecret } from '../../platform/aws/parameters.ts'
+import { readSettings } from '../../platform/aws/settings.ts'
+import { answersOf } from '../../platform/nodes/node-failure.ts'
 import { describeFailure } from '../../platform/nodes/outcome.ts'
 import { firstLineOf, UserError } from '../../runtime/errors.ts'
 import { OUTCOME } from '../../runtime/events.ts'
 import { step, thisStep } from '../../runtime/next-step.ts'
+import { parseSettings } from '../../settings/stored/kept-settings.ts'
 import { defaults } from '../../settings/table/spec.ts'
+import { isKeyLost } from './backup-key.ts'
 import { tidyWarning } from './backup-record.ts'
-import { backUpNow, type TakenBackup } from './backup-scripts.ts'
+import { backUpNow, removeBackupProgram, type TakenBackup } from './backup-scripts.ts'
 import { configureBackups, reportSchedule, warnAboutLostKey } from './configure-backups.ts'
 
 /** With the number to keep, so that the newest backup has it for a restore. */
@@ -24,13 +29,42 @@ function scheduleOf({ spec: { backupTo, backupEvery, backupKeep } }: Context): s
  * warning, so that it doesn't stop a repair.
  */
 export async function renewBackups(context: ResolvedContext): Promise<void> {
-  if (!context.spec.backupTo) return
+  if (!context.spec.backupTo) return endBackups(context)
   try {
     await ((await warnAboutLostKey(context)) ? takeBackup : configureBackups)(context)
     reportSchedule(context)
   } catch (error) {
     context.signal.throwIfAborted()
     context.log.warning(`backups could not be set up: ${firstLineOf(error)}. Run ${step('backup')}`)
+  }
+}
+
+/** After `backup-to: none`. The backups that were taken stay. */
+async function endBackups(context: ResolvedContext): Promise<void> {
+  const { aws, changes, log, runner, spec } = context
+  const hadDestination = parseSettings(changes.stored ?? '{}')['backup-to'] !== undefined
+  if (!hadDestination && changes.applied.every(({ backupKeep }) => backupKeep === null)) return
+  const running = (await context.nodes()).servers.filter(({ state }) => state === 'running')
+  answersOf(await runner.run(removeBackupProgram(), running))
+  const name = names.provenSchedule(spec.clusterName)
+  if (await readSecret(aws.ssm, name))
+    await replaceSecret(aws.ssm, { name, value: 'none', kmsKey: spec.kmsKey })
+  log.info(`${spec.clusterName} takes no more backups. Those in the bucket stay`, OUTCOME)
+}
+
+/** Gives the servers' backups the settings that this run has stored, and its protection. A failure is only a warning. */
+export async function updateBackups(context: ResolvedContext): Promise<void> {
+  const { aws, changes, log, signal, spec } = context
+  if (!spec.backupTo || changes.progress !== 'started' || signal.aborted) return
+  try {
+    const stored = await readSettings(aws.ssm, spec.clusterName)
+    const isProtected = (changes.expiresAt ?? changes.view.expiresAt) === NEVER
+    if (!stored || (stored === changes.stored && isProtected === changes.view.isProtected)) return
+    // The next `up` or `backup` must still see that the key is lost, and then takes a new backup.
+    if (!(await isKeyLost(context))) await configureBackups(context, stored)
+  } catch (error) {
+    signal.throwIfAborted()
+    log.warning(`new backups would lack the changed settings: ${firstLineOf(error)}. Run ${step('backup')}`)
   }
 }
 
@@ -92,6 +126,8 @@ async function tryServers(
 function commonCause(output: string, cluster: string): string | undefined {
   if (/AccessDenied|KMS/.test(output))
     return `The policies of the bucket and of its KMS key, and any permissions boundary, must allow the servers’ role. If the bucket requires a specific encryption, make that the bucket’s default. A role of your own needs policies/node-snapshots.json. Then run ${thisStep()} again.`
+  if (output.includes('NoSuchBucket'))
+    return `Create the bucket again, or run ${step('cluster', { 'backup-to': 's3://BUCKET/FOLDER' })} with another one, or with none.`
   if (/(token of the cluster|cluster token) has changed/.test(output))
     return `Store the new token, without K10…::server:, in the parameter ${names.token(cluster)}, and in ${names.agentToken(cluster)} if that parameter also has the old token. Then run ${thisStep()} again.`
   return undefined

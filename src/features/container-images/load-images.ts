@@ -10,6 +10,7 @@ import { choosePlatforms, findConflicts, findMismatches } from './choose-platfor
 import type { DeliveryFailure } from './deliver-image.ts'
 import type { ImageSource, LocalImage } from './image-sources.ts'
 import { describeImage, groupById, type LoadedImage, withImages } from './loaded-images.ts'
+import { replaceOutdatedPods } from './replace-pods.ts'
 import { type Spread, spreadImage } from './spread-image.ts'
 import { readImages, storeImages } from './store-images.ts'
 import { surveyImages } from './survey-images.ts'
@@ -19,7 +20,7 @@ export const PHASE_NAME = 'load-images'
 
 /**
  * Gives every node the images of the sources, and those that were loaded before.
- * @throws UserError unless containerd has the images of the sources on every node of their platforms
+ * @throws UserError unless containerd has the images of the sources on every node of their platforms, and no pod runs another build
  */
 export const loadImages = (sources: readonly ImageSource[], upload = createUploader()): Phase => ({
   name: PHASE_NAME,
@@ -51,6 +52,7 @@ export const loadImages = (sources: readonly ImageSource[], upload = createUploa
       ...(survey.silent.length ? [explainSilence(survey.silent)] : []),
       ...results.flatMap(explainFailures),
     ])
+    if (context.changes.progress === 'started') await replaceOutdatedPods(context, added)
   },
 })
 

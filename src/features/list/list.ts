@@ -1,3 +1,4 @@
+import { findKeptVolumes } from '../../actions/teardown/doubtful.ts'
 import type { Context } from '../../context/context.ts'
 import { openAccount } from '../../context/open-context.ts'
 import { HOURS_A_MONTH } from '../../decisions/price/price.ts'
@@ -24,11 +25,12 @@ import {
   listOutput,
   listsOf,
   savedOutput,
+  volumeLists,
 } from './tables.ts'
 
 export async function runList(
   { 'aws-region': given, backups }: Pick<Settings, 'aws-region'> & { backups?: string | undefined },
-  io: ActionIo<'clusters' | 'saved' | 'backups'>,
+  io: ActionIo<'clusters' | 'saved' | 'volumes' | 'backups'>,
 ): Promise<void> {
   const { log } = io
   const context = openAccount(given, io)
@@ -54,15 +56,19 @@ async function findBackupList(
   return backupLists(backups, context.clock.now())
 }
 
-async function findClusterLists(context: ListContext, io: ActionIo<'clusters' | 'saved'>): Promise<List[]> {
+async function findClusterLists(
+  context: ListContext,
+  io: ActionIo<'clusters' | 'saved' | 'volumes'>,
+): Promise<List[]> {
   const { aws, clock, log } = context
   const scan = newScan()
   const clusters = await listClusters(context, scan)
-  const saves = await listSaves(context, scan)
+  const [saves, volumes] = await Promise.all([listSaves(context, scan), findKeptVolumes(context)])
+  io.output('volumes', JSON.stringify(volumes))
   io.output('clusters', JSON.stringify(listOutput(clusters, aws.region)))
   io.output('saved', JSON.stringify(savedOutput(saves)))
   if (!clusters.length) log.info(`${aws.region} has no rke2-action clusters`)
-  return listsOf(clusters, saves, clock.now())
+  return [...listsOf(clusters, saves, clock.now()), ...volumeLists(volumes)]
 }
 
 export interface ListedSave extends Save {

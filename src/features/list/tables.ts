@@ -1,4 +1,5 @@
 import { usdText } from '../../decisions/price/price.ts'
+import type { Doubtful } from '../../decisions/state/doubt.ts'
 import { NEVER, UNLIMITED } from '../../decisions/state/expiry.ts'
 import { timeTag } from '../../decisions/state/tags.ts'
 import { runUrl } from '../../platform/github/run-url.ts'
@@ -31,6 +32,16 @@ export const backupLists = (backups: readonly ListedBackup[], now: number): List
       backup: url,
       age: roughly(now - takenAt),
       MB: (bytes / 1e6).toFixed(1),
+    })),
+  )
+
+/** The list of volumes that have outlived their clusters, if there are any. */
+export const volumeLists = (volumes: readonly Doubtful[]): List[] =>
+  toList(
+    volumes.map(({ name, cluster, usdPerMonth }) => ({
+      'kept volume': name,
+      'of cluster': cluster,
+      'USD a month': usdPerMonth === null ? 'unknown' : usdText(usdPerMonth),
     })),
   )
 

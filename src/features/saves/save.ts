@@ -4,7 +4,7 @@ import { namedOwner } from '../../context/assert-owner.ts'
 import type { Context, ResolvedContext } from '../../context/context.ts'
 import type { TeardownContext } from '../../context/teardown-context.ts'
 import { endOf, neverExpires } from '../../decisions/state/expiry.ts'
-import { foreignOwner } from '../../decisions/state/owner.ts'
+import { foreignOwner, runRepository } from '../../decisions/state/owner.ts'
 import { timeTag } from '../../decisions/state/tags.ts'
 import { endJob } from '../../operations/end-job.ts'
 import { operate } from '../../operations/operate.ts'
@@ -53,7 +53,7 @@ const save: Operation<SaveInputs, Plan, SaveOutput> = {
 async function assertReplaceable(context: Context, name: string): Promise<void> {
   const { aws, run } = context
   const { creator } = newestSave(await findSaves(aws, name), name) ?? {}
-  const owner = foreignOwner(creator, { ...run, run: run.id }, namedOwner(context))
+  const owner = foreignOwner(creator && runRepository(creator), { ...run, run: run.id }, namedOwner(context))
   if (owner)
     throw new UserError(`the saved cluster ${name} belongs to ${owner}, and this save would replace it`, {
       code: 'save-owned',

@@ -6,7 +6,7 @@ import {
   skippingBuckets,
   unknownBucketError,
 } from '../../actions/teardown/buckets.ts'
-import { isOfAnyCluster } from '../../actions/teardown/doubtful.ts'
+import { findKeptVolumes, isOfAnyCluster } from '../../actions/teardown/doubtful.ts'
 import { tryFindAll } from '../../actions/teardown/find-resources.ts'
 import { warnAboutDoubtful } from '../../actions/teardown/teardown.ts'
 import { reportCaller } from '../../context/open-context.ts'
@@ -106,9 +106,10 @@ export async function sweep(context: SweepContext): Promise<Sweep> {
     context.log.info(`no clusters were found in ${context.aws.region}`, OUTCOME)
   if (limit) await sweepPullRequests({ ...context, limit }, results.failures)
   // A volume without a name is found for each cluster, and one of them may know more about it.
-  const doubtful = inDeletionOrder(
-    results.doubtful.toSorted((a, b) => Number(isOfAnyCluster(a)) - Number(isOfAnyCluster(b))),
-  )
+  const doubtful = inDeletionOrder([
+    ...results.doubtful.toSorted((a, b) => Number(isOfAnyCluster(a)) - Number(isOfAnyCluster(b))),
+    ...(await findKeptVolumes(context)),
+  ])
   warnAboutDoubtful(context, doubtful)
   const images = await sweepImages(context, results.failures)
   const roles = await sweepRoles(

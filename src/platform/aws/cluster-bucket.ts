@@ -6,6 +6,7 @@ import {
 } from '../../decisions/state/bucket-name.ts'
 import { type Tags, tagKeys, timeTag } from '../../decisions/state/tags.ts'
 import type { S3Location } from '../../decisions/values/s3-url.ts'
+import { withoutAwsCommands } from '../../runtime/advice.ts'
 import { UserError } from '../../runtime/errors.ts'
 import { silentLog } from '../../runtime/log.ts'
 import { step } from '../../runtime/next-step.ts'
@@ -83,7 +84,7 @@ async function createTagged(
     if (!canFallBack(error, context.signal)) throw error
     await ignoreErrors(['NoSuchBucket'], deleteEmptyBucket(context, bucket)).catch((cause: unknown) =>
       context.log.warning(
-        `the empty bucket ${bucket.bucket} may lack its tags, and could not be deleted: ${describeFailedCall(cause)}. Run aws s3 rb s3://${bucket.bucket}`,
+        withoutAwsCommands(`the empty bucket ${bucket.bucket} may lack its tags, and could not be deleted: ${describeFailedCall(cause)}. Run aws s3 rb s3://${bucket.bucket}`),
       ),
     )
     throw error

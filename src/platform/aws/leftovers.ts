@@ -8,6 +8,7 @@ import {
   paginateDescribeVolumes,
   type Volume,
 } from '@aws-sdk/client-ec2'
+import { isRetained } from '../../decisions/state/retention.ts'
 import { kubernetesTag, type Tags, tagKeys } from '../../decisions/state/tags.ts'
 import { batches } from '../../runtime/batches.ts'
 import { ignoreErrors, isDeleted } from './errors.ts'
@@ -68,6 +69,13 @@ export async function findUnownedVolumes(ec2: EC2Client): Promise<Leftover[]> {
     toFilters({ 'tag-key': 'ebs.csi.aws.com/cluster', status: 'available' }),
   )
   return found.map(toLeftoverVolume).filter(({ tags }) => !hasOwnerTag(tags))
+}
+
+/** Unattached volumes that have outlived their cluster, or any cluster. */
+export async function findRetainedVolumes(ec2: EC2Client, cluster?: string): Promise<Leftover[]> {
+  const filters = toFilters({ [`tag:${tagKeys.protection}`]: 'retain', status: 'available' })
+  const found = await findExistingVolumes(ec2, [withOurTag({ cluster }), ...filters])
+  return found.map(toLeftoverVolume).filter(({ tags }) => isRetained(tags))
 }
 
 /** The account's snapshots that have the Kubernetes tag of the cluster, with any value. */

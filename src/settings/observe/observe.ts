@@ -18,10 +18,8 @@ import { findApplied } from '../../platform/nodes/find-applied.ts'
 import { type Intent, mayCreate, mayCreateRoles } from '../resolve/intent.ts'
 import type { Observed } from '../resolve/observed.ts'
 import type { Requested } from '../resolve/request.ts'
-import { readApplied } from '../stored/applied-record.ts'
 import { type KnownSettings, parseStored, type StoredSettings } from '../stored/kept-settings.ts'
 import { defaults } from '../table/spec.ts'
-import { compareManifests } from './compare-manifests.ts'
 import { type ClusterState, findCluster } from './find-cluster.ts'
 import { inferSettings } from './infer-settings.ts'
 import { readSetupDefaults } from './setup-defaults.ts'
@@ -53,15 +51,12 @@ export async function observe(
   const current = copy && !exists ? parseStored(copy.settings) : own.current
   const isNew = mayCreate(intent) && !exists && progress === 'new' && !sourceFor(current.settings).isInvited
   const isRunning = exists && progress === 'started'
-  const [versions, applied, setup, expiry, registries, hasManifests] = await Promise.all([
+  const [versions, applied, setup, expiry, registries] = await Promise.all([
     readVersions(context, nodes, { mayLackQuorum: intent === 'recover' }),
     progress === 'started' ? askServers(context, nodes, findApplied()) : [],
     readSetupDefaults(context, { stored: current.settings, chosen, intent, isNew, isRunning }),
     request.names.includes('ttl') ? readExpiry(context, nodes, view) : undefined,
-    exists || copy ? readRegistries(context, copy) : undefined,
-    isRunning && Object.keys(context.spec.manifests).length
-      ? compareManifests(context, readApplied(stored))
-      : undefined,
+    exists || copy || request.restore?.original.sharesToken ? readRegistries(context, copy) : undefined,
   ])
   const { local, endsWithCommand = false } = currentAccount()
   return {
@@ -72,7 +67,6 @@ export async function observe(
     registries: registries || own.registries || '',
     expiresAt: expiry?.latest,
     rke2Version: withVersions(nodes, versions).servers[0]?.rke2Version,
-    hasManifests,
     setup,
     region: context.aws.region,
     isFreeCloud: local !== undefined || endsWithCommand,

@@ -13,7 +13,6 @@ import { UserError } from '../../runtime/errors.ts'
 import { type Given, NOT_GIVEN } from '../../runtime/inputs.ts'
 import { isImplied, valuesOf } from '../resolve/desired-settings.ts'
 import type { Requested } from '../resolve/request.ts'
-import { readApplied } from '../stored/applied-record.ts'
 import {
   isSame,
   isSameSetting,
@@ -113,7 +112,6 @@ async function compareWithCluster(
   const text = given.length > 0 && (await readSettings(context.aws.ssm, context.spec.clusterName))
   if (!text || !(await serversOf(context)).length) return {}
   const { settings, pending } = parseStored(text)
-  const record = readApplied(text)
   const current = withoutUnknown({ ...settings, ...pending.at(-1) })
   // Defaults depend on other settings, and only a spec has them all.
   const isStored = (name: string) =>
@@ -127,7 +125,7 @@ async function compareWithCluster(
     if (keptNames.includes(name)) return isStored(name)
     if (seen.includes(hashSetting([name, chosen[name]])) || isSame(chosen[name], defaults()[name]))
       return true
-    return name === 'manifests' ? await compareManifests(context, record) : undefined
+    return name === 'manifests' ? await compareManifests(context) : undefined
   }
   const answers = await Promise.all(given.map(has))
   return {

@@ -21,4 +21,4 @@ export const mayCreateRoles = (intent: Intent): boolean =>
 export const repairsRoles = (intent: Intent): boolean => ['create', 'recover'].includes(intent)
 
 /** The other runs produce something else, such as a backup or an image, and their outputs describe that. */
-export const reportsCluster = (intent: Intent): boolean => !['use', 'bake', 'save'].includes(intent)
+export const changesCluster = (intent: Intent): boolean => !['use', 'bake', 'save'].includes(intent)

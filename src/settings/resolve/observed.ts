@@ -32,8 +32,6 @@ export interface Observed {
   readonly expiresAt: number | undefined
   /** The version of RKE2 on its first server. */
   readonly rke2Version: string | undefined
-  /** Whether a running cluster has the manifests of this run; undefined if that is not known. */
-  readonly hasManifests: boolean | undefined
   /** The defaults from the stack of `setup`. */
   readonly setup: { readonly kmsKey?: string | undefined; readonly boundary?: string | undefined }
   readonly region: string

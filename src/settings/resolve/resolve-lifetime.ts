@@ -23,7 +23,7 @@ export function resolveLifetime(
   const { ttl, protect }: Partial<Settings> = chosen
   const { ttl: storedTtl } = current.settings
   const decided = decideLifetime(
-    { ttl, protect, isConfirmed },
+    { ttl, removesTtl: 'ttl' in chosen && ttl === undefined, protect, isConfirmed },
     {
       name: spec.clusterName,
       expiresAt: formerExpiry,

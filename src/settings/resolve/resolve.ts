@@ -1,6 +1,7 @@
 import { changedCiliumValues } from '../../decisions/cilium/cilium-settings.ts'
 import { withApplied } from '../stored/applied-record.ts'
 import { type KnownSettings, knownOf, type StoredSettings, withoutSettings } from '../stored/kept-settings.ts'
+import { findEntry } from '../table/inputs.ts'
 import type { InputError } from '../table/settings.ts'
 import type { ClusterSpec } from '../table/spec.ts'
 import { type Desired, desiredSettings } from './desired-settings.ts'
@@ -40,19 +41,18 @@ export interface Resolved {
  * 2. the defaults of `setup`'s stack
  * 3. what the cluster has stored, or the save that it is a copy of
  * 4. the change that an interrupted `upgrade` has begun, in the next `upgrade`
- * 5. what a restore inherits from its backup
- * 6. what the user gave: `config`, then the inputs
- * 7. what the snapshot of a restore dictates
+ * 5. what a restore inherits from its backup, unless the same cluster has stored a later value
+ * 6. what follows from a setting that the user gave, such as a schedule from `backup-to`
+ * 7. what the user gave: `config`, then the inputs
+ * 8. what the snapshot of a restore dictates
  *
  * A setting that can't change while the cluster exists keeps its stored value, and another one is a fault.
  */
 export function resolve(request: Requested, observed: Observed, intent: Intent): Resolved {
   const current = withoutSettings(withSetupKey(observed), request.unused ?? [])
-  const chosen = {
-    ...inheritedFromBackup(request, observed),
-    ...request.chosen,
-    ...dictatedBySnapshot(request),
-  }
+  const inherited = inheritedFromBackup(request, observed)
+  const brought = broughtAlong(request.chosen, { ...current.settings, ...inherited }, intent)
+  const chosen = { ...inherited, ...brought, ...request.chosen, ...dictatedBySnapshot(request) }
   const situation = { exists: observed.exists, restarts: intent === 'upgrade', names: request.names }
   const asked = desiredSettings(current, chosen, situation)
   const lifetime = resolveLifetime(asked.spec, { ...request, chosen }, { ...observed, current })
@@ -69,6 +69,12 @@ export function resolve(request: Requested, observed: Observed, intent: Intent):
   const changes = describeChanges({ ...desired, spec }, { ...request, chosen }, { ...observed, current })
   return { spec, changes: { ...changes, ...lifetime }, faults: [...desired.faults, ...faults], warnings }
 }
+
+const broughtAlong = (given: KnownSettings, settings: KnownSettings, intent: Intent): KnownSettings =>
+  Object.assign(
+    {},
+    ...Object.entries(given).map(([name, value]) => findEntry(name)?.brings?.(value, { settings, intent })),
+  )
 
 const withSetupKey = ({ current, setup: { kmsKey } }: Observed): StoredSettings =>
   kmsKey ? { ...current, settings: { ...current.settings, 'kms-key': kmsKey } } : current

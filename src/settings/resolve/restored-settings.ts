@@ -16,12 +16,14 @@ export interface RestoredFrom {
   /** Its settings, with `registries`. */
   readonly settings: KnownSettings
   readonly isProtected: boolean
+  /** Whether its token is that of the lost cluster which the restore replaces. */
+  readonly sharesToken: boolean
   /** What the snapshot's objects depend on: the ranges of addresses and the version of RKE2. */
   readonly fixed: KnownSettings
 }
 
 /** The settings that a run takes from a backup, unless the user gives others. Each entry of the table says whether it is among them. */
-export function inheritedFromBackup(request: Requested, { cluster }: Observed): KnownSettings {
+export function inheritedFromBackup(request: Requested, { cluster, registries }: Observed): KnownSettings {
   const keep = request.backupKeep ? { 'backup-keep': request.backupKeep } : {}
   if (!request.restore) return keep
   const { original } = request.restore
@@ -30,17 +32,19 @@ export function inheritedFromBackup(request: Requested, { cluster }: Observed): 
   const restore: RestoreKind = {
     isIsolated,
     isReplacement: !isIsolated && original.cluster === chosen['cluster-name'],
+    isTest: chosen.teardown === 'always',
     wasProtected: original.isProtected,
     lost: parseSettings(cluster.stored ?? '{}'),
   }
   // The tags of a lost cluster's remaining resources are more recent than its snapshot.
   const inheritsProtection =
-    restore.isReplacement &&
-    original.isProtected &&
-    cluster.progress === 'new' &&
-    chosen.teardown !== 'always'
+    restore.isReplacement && original.isProtected && cluster.progress === 'new' && !restore.isTest
+  // An isolated restore has stored settings that its original never had.
+  const hasLaterSettings = restore.isReplacement && original.sharesToken && !restore.lost['isolate']
+  const later = hasLaterSettings ? [...Object.keys(restore.lost), ...(registries ? ['registries'] : [])] : []
+  const settings = Object.entries(withoutBucket(original.settings)).filter(([name]) => !later.includes(name))
   return {
-    ...inheritedSettings(withoutBucket(original.settings), chosen, restore),
+    ...inheritedSettings(Object.fromEntries(settings), chosen, restore),
     ...(inheritsProtection ? { protect: true } : {}),
     ...(isIsolated ? { agents: 0, 'create-vpc': true } : {}),
     ...keep,

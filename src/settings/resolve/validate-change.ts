@@ -6,7 +6,6 @@ import type { KnownSettings } from '../stored/kept-settings.ts'
 import type { InputError } from '../table/settings.ts'
 import type { ClusterSpec } from '../table/spec.ts'
 import { findUnknownKeys, unknownKeysWarning } from '../validate/unknown-keys.ts'
-import { immutableFault } from './desired-settings.ts'
 import type { Intent } from './intent.ts'
 import type { Observed } from './observed.ts'
 
@@ -14,7 +13,7 @@ import type { Observed } from './observed.ts'
 export function validateChange(
   spec: ClusterSpec,
   { chosen, intent }: { chosen: KnownSettings; intent: Intent },
-  { cluster, current, exists, hasManifests, region, rke2Version }: Observed,
+  { cluster, current, exists, region, rke2Version }: Observed,
 ): { faults: InputError[]; warnings: string[] } {
   // An upgrade compares the keys with its target instead.
   const version = intent === 'upgrade' ? undefined : rke2Version
@@ -26,7 +25,6 @@ export function validateChange(
     faults: [
       ...(newerVersion ? [] : unknownKeys),
       ...(isRunning ? fixedInCilium(current.settings, spec) : []),
-      ...(hasManifests === false ? [otherManifests()] : []),
       ...keyRegionFaults(spec, region),
     ],
     warnings: newerVersion ? compact([unknownKeysWarning(unknownKeys, newerVersion)]) : [],
@@ -39,13 +37,6 @@ function fixedInCilium(stored: KnownSettings, { ciliumValues }: ClusterSpec): In
   const messages = isObject(before) ? fixedValueFaults(before, ciliumValues) : []
   return messages.map((message) => ({ input: 'cilium-values', message }))
 }
-
-const otherManifests = () =>
-  immutableFault(
-    'manifests',
-    'it was not created with these',
-    'give the original ones, and apply your changes with kubectl',
-  )
 
 function keyRegionFaults({ kmsKey }: ClusterSpec, region: string): InputError[] {
   const keyRegion = kmsKey?.split(':')[3] ?? region

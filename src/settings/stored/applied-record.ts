@@ -17,8 +17,6 @@ type Outdated = z.output<typeof outdated>
 const appliedRecord = z.object({
   /** The machines that are older than a setting. */
   outdated: z.array(outdated).optional().catch(undefined),
-  /** Hash of the `manifests` that the cluster was created with. Missing if they are not known. */
-  manifestsHash: z.string().optional().catch(undefined),
   /** Set from the beginning of a restore until the cluster has started. */
   isRestoring: z.literal(true).optional().catch(undefined),
 })

@@ -2,6 +2,7 @@ import * as z from 'zod'
 import { asciiJson } from '../../decisions/values/ascii-json.ts'
 import { isOfKind } from '../../decisions/values/value-kinds.ts'
 import { withoutDefaultTtl } from '../../migrations/default-ttl.ts'
+import { withDefaultExposeCidrs } from '../../migrations/empty-expose-cidrs.ts'
 import { unknownAsNull } from '../../migrations/null-settings.ts'
 import { entries, findEntry } from '../table/inputs.ts'
 import { readSetting } from '../table/spec.ts'
@@ -27,11 +28,17 @@ export interface StoredSettings {
   readonly pending: readonly KnownSettings[]
 }
 
+function toStoredValue(name: string, value: unknown): unknown {
+  if (isDuration(name, value)) return durationText(value)
+  const isEmptyList = Array.isArray(value) && !value.length
+  return isEmptyList && findEntry(name)?.stored?.spellsOutNone ? 'none' : (value ?? null)
+}
+
 const toJson = (settings: KnownSettings) =>
   Object.fromEntries(
     Object.entries(settings)
       .filter(([, value]) => value !== UNKNOWN)
-      .map(([name, value]) => [name, isDuration(name, value) ? durationText(value) : (value ?? null)]),
+      .map(([name, value]) => [name, toStoredValue(name, value)]),
   )
 
 export const isSame = (one: unknown, other: unknown): boolean =>
@@ -73,7 +80,7 @@ export function parseStored(text = '{}'): StoredSettings {
   const asUnknown = (names: readonly string[]) => Object.fromEntries(names.map((name) => [name, UNKNOWN]))
   const settings = {
     ...asUnknown(unknown),
-    ...fromJson(withoutDefaultTtl(values)),
+    ...fromJson(withDefaultExposeCidrs(withoutDefaultTtl(values))),
     ...asUnknown(unknownAsNull(values)),
   }
   return { settings, pending: pending.map(fromJson) }

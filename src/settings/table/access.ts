@@ -9,7 +9,11 @@ const SHORTEST_TIMEOUT = 600
 /** Stands for the caller's own address in `allowed-cidrs`. */
 export const RUNNER = 'runner'
 
-const clientRanges = list((item) => (item === RUNNER ? undefined : cidrFault(item)))
+/** Stands for the ranges of that setting in `expose-cidrs`. */
+export const ALLOWED = 'allowed-cidrs'
+
+const clientRanges = (...words: string[]) =>
+  list((item) => (words.includes(item) ? undefined : cidrFault(item)))
 
 /** How clients reach the API and applications. */
 export const accessSettings = {
@@ -70,7 +74,7 @@ export const accessSettings = {
     actions: ['provision-nodes'],
   },
   'allowed-cidrs': {
-    schema: clientRanges.prefault(''),
+    schema: clientRanges(RUNNER).prefault(''),
     description:
       'CIDR ranges outside the VPC that may reach the load balancer on ports 6443 and 9345. Without a load balancer, they may reach the servers on 6443. `runner` means this machine’s public address, until the job ends.',
     only: { machines: 'ec2' },
@@ -92,10 +96,12 @@ export const accessSettings = {
     valueName: 'PORTS',
   },
   'expose-cidrs': {
-    schema: clientRanges.prefault(''),
-    description: 'CIDR ranges outside the VPC that may reach the exposed ports. Default: `allowed-cidrs`.',
+    schema: clientRanges(RUNNER, ALLOWED).prefault(ALLOWED),
+    description:
+      'CIDR ranges outside the VPC that may reach the exposed ports, or `none`. The word `allowed-cidrs` stands for the ranges of that input.',
     onChange: 'applied',
-    unset: 'none',
+    unset: 'its-default',
+    stored: { spellsOutNone: true },
     inRestore: OF_THE_CLIENTS,
     inCopy: 'public',
     actions: ['provision-nodes'],

@@ -2,6 +2,7 @@ import { backupFaults } from '../../features/backups/backup-faults.ts'
 import { backupSettings } from '../../features/backups/backup-settings.ts'
 import { containerImageSettings } from '../../features/container-images/image-settings.ts'
 import { meshFaults } from '../../features/own-machines/mesh-faults.ts'
+import { unsetByNone } from '../../runtime/inputs.ts'
 import { accessSettings } from './access.ts'
 import { accountSettings } from './account.ts'
 import { lifetimeSettings } from './lifetime.ts'
@@ -54,10 +55,16 @@ export const findEntry = (name: string): Setting | undefined =>
 
 const names = Object.keys(entries).filter(isInputName)
 
+function schemaOf({ schema, description, unset }: Setting) {
+  const described = schema.describe(description)
+  if (unset === 'none') unsetByNone.add(described, { isUnset: true })
+  return described
+}
+
 /** The schemas of all inputs. */
-export const inputs = Object.fromEntries(
-  names.map((name) => [name, entries[name].schema.describe(entries[name].description)]),
-) as { [Name in InputName]: All[Name]['schema'] }
+export const inputs = Object.fromEntries(names.map((name) => [name, schemaOf(entries[name])])) as {
+  [Name in InputName]: All[Name]['schema']
+}
 
 type NamesOf<Of extends string> = {
   [Name in InputName]: [Of & All[Name]['actions'][number]] extends [never] ? never : Name

@@ -17,7 +17,7 @@ export const lifetimeSettings = {
   ttl: {
     schema: duration.optional(),
     description:
-      'Lifetime of the cluster from now. Then EC2 machines shut down, and a sweep deletes the cluster and its data, also from your own machines. A new cluster on EC2 needs `ttl` or `protect`, unless it has no name, a name with `pr-`, `teardown: always` or `isolate`: those get 4h. Your own machines never expire without `ttl`. A running cluster keeps a later expiry, unless you set `confirm`.',
+      'Lifetime of the cluster from now. Then EC2 machines shut down, and a sweep deletes the cluster and its data, also from your own machines. A new cluster on EC2 needs `ttl` or `protect`, unless it has no name, a name with `pr-`, `teardown: always` or `isolate`: those get 4h. Your own machines never expire without `ttl`, or with `none`. A running cluster keeps a later expiry, unless you set `confirm`.',
     onChange: 'applied',
     unset: 'none',
     inRestore: (restore, ttl) =>

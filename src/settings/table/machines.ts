@@ -48,7 +48,7 @@ export const machineSettings = {
   'cluster-owner': {
     schema: text(/^[\w.-]+(\/[\w.-]+)+$/, 'must be a repository, such as acme/shop', 256).optional(),
     description:
-      'Repository that created the cluster, such as `acme/shop`. Workflows of any other repository need this to use the cluster. It also applies to the job’s later steps.',
+      'Repository that owns the cluster, such as `acme/shop`. Workflows of any other repository need this to use the cluster. It also applies to the job’s later steps.',
     onChange: 'not-kept',
     inCopy: 'free',
     actions: ['on-cluster', 'kubeconfig', 'node-logs'],

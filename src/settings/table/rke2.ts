@@ -174,8 +174,9 @@ export const rke2Settings = {
   manifests: {
     schema: manifestsInput.prefault(''),
     description:
-      'Manifests to apply once, when the cluster is created: a directory, a file or YAML. A running cluster refuses other ones.',
+      'Manifests to apply: a directory, a file or YAML. A later run applies the files that have changed. `none` withdraws those that could not be applied.',
     onChange: 'not-kept',
+    unset: 'none',
     inCopy: 'same',
     actions: ['bootstrap-first-server', 'local'],
     valueName: 'PATH|YAML',

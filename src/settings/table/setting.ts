@@ -1,5 +1,6 @@
 import type * as z from 'zod'
 import type { ScalarReader } from '../../decisions/values/read-yaml.ts'
+import type { Intent } from '../resolve/intent.ts'
 import type { ChosenMachines } from './topology.ts'
 
 /** How `--help` shows an input. An input of a single action gives these in `.meta()`. */
@@ -17,7 +18,8 @@ export type Setting = OfOneRun | Immutable | Changeable
 interface OfOneRun extends Entry {
   readonly onChange: 'not-kept'
   readonly inRestore?: never
-  readonly unset?: never
+  /** Set if `none` orders something, such as the withdrawal of `manifests`. */
+  readonly unset?: 'none'
 }
 
 /** No part of an existing cluster can get another value, such as a second range for pods. The run is refused. */
@@ -48,6 +50,8 @@ interface Entry extends HelpFields {
   readonly actions: readonly string[]
   /** Those of the six actions that apply it, if `actions` doesn't tell. After the first of them, it is too late for a part of the cluster. */
   readonly steps?: readonly string[]
+  /** Other settings that follow when the user gives this one, unless those are given too. */
+  brings?(value: unknown, cluster: SettingsSoFar): Readonly<Record<string, unknown>>
   /** For comparisons, if a value has several spellings. */
   readonly canonical?: (value: unknown) => unknown
   readonly stored?: StoredRules
@@ -61,12 +65,20 @@ interface Entry extends HelpFields {
   readonly inCopy: 'same' | 'free' | 'own' | 'network' | 'public' | 'backups'
 }
 
+interface SettingsSoFar {
+  /** What the cluster has, or inherits from a backup. */
+  readonly settings: Readonly<Record<string, unknown>>
+  readonly intent: Intent
+}
+
 /** A restore from a backup. */
 export interface RestoreKind {
   /** Whether it has only servers, and runs no workloads. */
   readonly isIsolated: boolean
   /** Whether it takes the place of the original, under the same name. */
   readonly isReplacement: boolean
+  /** Whether it is deleted at the end of the job. */
+  readonly isTest: boolean
   /** Whether the original was protected. */
   readonly wasProtected: boolean
   /** What a lost cluster of this name has stored; empty if there is none. */
@@ -93,6 +105,8 @@ interface StoredRules {
   readonly mayBeUnknown?: true
   /** What to assume instead of the default. */
   readonly ifUnknown?: unknown
+  /** An empty list is stored as the word `none`, because in earlier releases it meant the default. */
+  readonly spellsOutNone?: true
   /** It is stored as it was given, and not as `spec` has it. */
   readonly isVerbatim?: true
 }

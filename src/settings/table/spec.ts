@@ -4,6 +4,7 @@ import { didYouMean } from '../../decisions/values/did-you-mean.ts'
 import type { ScalarReader } from '../../decisions/values/read-yaml.ts'
 import { expressionFault } from '../../decisions/values/unevaluated-expression.ts'
 import { type YamlObject, yamlObject } from '../../decisions/values/yaml-object.ts'
+import { unsetByNone, withoutNone } from '../../runtime/inputs.ts'
 import { agentsBesideGroups } from '../resolve/group-changes.ts'
 import { moveRke2Settings } from '../validate/move-rke2-settings.ts'
 import { secretFaults } from '../validate/secret-faults.ts'
@@ -34,9 +35,13 @@ export type ClusterSpec = Readonly<{ [Key in keyof Complete as CamelCase<Key>]: 
 /** The settings that belong to one run, and so are final without a look at the cluster. */
 export type RunSettings = Pick<ClusterSpec, CamelCase<Exclude<RunInputName, 'config'>>>
 
+/** For editors, which would not know that word. */
+const withNone = (schema: z.ZodType) =>
+  unsetByNone.get(schema) ? z.union([schema, z.literal('none')]).describe(schema.description ?? '') : schema
+
 /** The schema of a `config` file: the same keys as the inputs. An unknown key is an error. */
 export const clusterConfig = z.strictObject(
-  Object.fromEntries(Object.entries(settings).map(([key, schema]) => [key, schema.optional()])),
+  Object.fromEntries(Object.entries(settings).map(([key, schema]) => [key, withNone(schema).optional()])),
 )
 
 type SpecValues = Readonly<Record<string, unknown>>
@@ -77,7 +82,7 @@ export function validateSettings(
       Object.entries(values).filter(
         ([key, value]) =>
           Object.hasOwn(settings, key) &&
-          value !== undefined &&
+          (value !== undefined || findEntry(key)?.unset === 'none') &&
           !invalid.has(key) &&
           !config.invalid.has(key),
       ),
@@ -176,7 +181,7 @@ export function readSetting(key: string, value: unknown): { value: unknown } | {
       ? `unknown key "${key}". This is an RKE2 setting, so put it under rke2-config`
       : `unknown key "${key}"${didYouMean(key, [...schemas.keys()])}`
   if (!schema) return { faults: [{ input: 'config', message: unknown(), inConfig: [key] }] }
-  const parsed = schema.safeParse(value)
+  const parsed = schema.safeParse(withoutNone(schema, value))
   if (parsed.success) return { value: parsed.data }
   const faultOf = (issue: z.core.$ZodIssue): InputError => ({
     input: `config: ${[key, ...issue.path].join('.')}`,

@@ -25,13 +25,16 @@ const TAKEN = [
 ]
 
 /** RKE2 tracks the objects of a file in an Addon with this name (k3s-io/k3s, pkg/deploy/controller.go). */
-const addonOf = (file: string) => file.split('.')[0] ?? ''
+export const addonOf = (file: string) => file.split('.')[0] ?? ''
+
+/** As RKE2 records it in an Addon. */
+export const checksumOf = (text: string): string => createHash('sha256').update(text).digest('hex')
 
 /** Whether RKE2 has these very files. @param checksums by the name of each Addon; empty until all its objects are applied */
 export const matchesAddons = (files: TextFiles, checksums: Readonly<Record<string, string>>): boolean =>
   Object.entries(files).every(([file, text]) => {
     const checksum = checksums[addonOf(file)]
-    return checksum === '' || checksum === createHash('sha256').update(text).digest('hex')
+    return checksum === '' || checksum === checksumOf(text)
   })
 
 /** What is wrong with the manifests, as sentences that begin with the file's name. */

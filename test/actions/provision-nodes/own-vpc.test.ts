@@ -31,7 +31,7 @@ const NOTHING = { vpcs: 0, subnets: 0, gateways: 0, tables: 0 }
 const ALL = { vpcs: 1, subnets: 3, gateways: 1, tables: 1 }
 
 test('creates machines in the cluster’s own VPC, in three zones, and deletes all of it', async () => {
-  const { context, contextOf, world, calls } = await fakeCluster({ ...OWN, agents: 0 })
+  const { context, nextRun, world, calls } = await fakeCluster({ ...OWN, agents: 0 })
   await runPhases([provisionNodes], context)
   expect(ownResources(world)).toEqual(ALL)
   const { servers } = await context.nodes()
@@ -42,7 +42,7 @@ test('creates machines in the cluster’s own VPC, in three zones, and deletes a
   ))
     expect(world.tags.get(id)).toMatchObject({ 'rke2-action:cluster': 'pr-42' })
   const createCalls = [...calls].filter(([name]) => /^(Create|Attach|Associate)/.test(name))
-  await runPhases([provisionNodes], contextOf())
+  await runPhases([provisionNodes], await nextRun())
   expect([...calls].filter(([name]) => /^(Create|Attach|Associate)/.test(name))).toEqual(createCalls)
   const { removed, residue } = await tearDown(context)
   expect(removed).toMatchObject({ VPCs: [expect.anything()], 'internet gateways': [expect.anything()] })

@@ -1,6 +1,7 @@
 import { expect, test } from '@jest/globals'
 import { ONE, running, start, usePolicies } from '../../operations/running.ts'
 import { addClaim, siteOfShop } from '../../phases/services.ts'
+import { failing } from '../../simulator/nodes/script.ts'
 
 type Played = Awaited<ReturnType<typeof start>>
 
@@ -55,6 +56,52 @@ test('a sweep keeps and names the volumes whose policy no server can tell', asyn
   const { outputs } = await played.ok('sweep --json')
   expect(JSON.parse(outputs.doubtful).map(({ id }) => id)).toEqual([KEPT, SCRATCH])
   expect(volumeIds(played)).toEqual([KEPT, SCRATCH])
+})
+
+/** What mark-volumes.py does while a server shuts down. */
+function markVolumes({ world }: Played): void {
+  for (const [id, policy] of [
+    [KEPT, 'Retain'],
+    [SCRATCH, 'Delete'],
+  ])
+    world.tags.set(id, { ...world.tags.get(id), 'rke2-action:reclaim-policy': policy })
+}
+
+test('the volumes of an expired cluster go by the policy that its servers have noted', async () => {
+  const played = addVolumes(await running(`${ONE} --ttl 25h`))
+  markVolumes(played)
+  await played.wait('2d')
+  usePolicies(played, ['sweep'])
+  expect((await played.ok('sweep')).text).toContain('has the reclaim policy Retain')
+  expect(volumeIds(played)).toEqual([KEPT])
+})
+
+test('a noted policy doesn’t count while a server runs, because it may have changed since', async () => {
+  const played = addVolumes(await running())
+  markVolumes(played)
+  played.account.scripts['find-listed'] = failing('the API does not answer')
+  await played.ok('down shop')
+  expect(volumeIds(played)).toEqual([KEPT, SCRATCH])
+})
+
+test('only the servers of a cluster with storage: ebs note policies', async () => {
+  const { ok } = await start()
+  const installs = async (line: string) =>
+    (await ok(`${line} --checks api`)).scripts.filter(({ name }) => name === 'install-volume-marks')
+  expect(await installs(`up shop ${ONE} --storage ebs`)).toHaveLength(1)
+  expect(await installs(`up blog ${ONE}`)).toHaveLength(0)
+})
+
+test.each(['list', 'sweep', 'down shop'])('%s names a kept volume until it is gone', async (line) => {
+  const played = addVolumes(await running())
+  await played.ok('down shop')
+  await played.wait('30d')
+  const { text } = await played.ok(line)
+  expect(text).toContain(KEPT)
+  expect(text).not.toContain('nothing is left')
+  await played.call('ec2', 'DeleteVolume', { VolumeId: KEPT })
+  await played.wait('1m')
+  expect((await played.ok(line)).text).not.toContain(KEPT)
 })
 
 test('a deletion that has failed goes on with the same volumes', async () => {

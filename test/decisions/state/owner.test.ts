@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals'
-import { foreignOwner } from '../../../src/decisions/state/owner.ts'
+import { foreignOwner, runRepository } from '../../../src/decisions/state/owner.ts'
 
 const RUNS = {
   'acme/shop': { run: '42-1', repository: 'acme/shop' },
@@ -16,7 +16,7 @@ test.each([
   ['GitLab', 'acme/shop', undefined, 'acme/web/docs'],
   ['acme/shop', 'a terminal', 'acme/blog', 'acme/shop'],
 ])('what %s has created is refused to %s, with cluster-owner %s', (creator, caller, named, owner) => {
-  expect(foreignOwner(RUNS[creator], RUNS[caller], named)).toBe(owner)
+  expect(foreignOwner(runRepository(RUNS[creator]), RUNS[caller], named)).toBe(owner)
 })
 
 test.each([
@@ -27,5 +27,5 @@ test.each([
   ['Buildkite', 'acme/shop', undefined],
   ['a terminal', 'acme/shop', undefined],
 ])('what %s has created is open to %s, with cluster-owner %s', (creator, caller, named) => {
-  expect(foreignOwner(RUNS[creator], RUNS[caller], named)).toBeUndefined()
+  expect(foreignOwner(runRepository(RUNS[creator]), RUNS[caller], named)).toBeUndefined()
 })

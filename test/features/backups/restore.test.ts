@@ -76,7 +76,7 @@ test('a restore closes the network first, and after a failure only continues wit
   )
 })
 
-test('a restored cluster has the settings of the original, but not its buckets', () => {
+test('a restored cluster has the settings of the original, but not RKE2’s own bucket', () => {
   const settings = JSON.stringify({
     agents: 5,
     'backup-to': 's3://acme',
@@ -87,7 +87,7 @@ test('a restored cluster has the settings of the original, but not its buckets',
       { chosen: { isolate }, restore: { original: { settings: parseSettings(settings) } } },
       observedNothing(),
     )
-  expect([of(true)['agents'], of(false)['agents'], of(false)['backup-to']]).toEqual([0, 5, undefined])
+  expect([of(true)['agents'], of(false)['agents'], of(false)['backup-to']]).toEqual([0, 5, 's3://acme'])
   expect(of(false)['rke2-server-config']).toEqual({ debug: true })
 })
 

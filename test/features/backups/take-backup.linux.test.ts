@@ -87,6 +87,16 @@ answer = json.loads(bucket[max(bucket)])`
   expect(takeBackup('nothing', work)).toMatchObject({ files, answer: { configuredAt } })
 })
 
+test.each([
+  ['a whole backup', '', { place: 's3://acme/a/20200101T000000Z-aaaaaaaa.db' }],
+  ['a snapshot without its record', "del bucket['a/20200101T000000Z-aaaaaaaa.json']", null],
+  ['another cluster’s backup', "cluster_id = lambda: 'bbbbbbbb'", null],
+  ['been deleted', "s3_names = lambda *_: sys.exit('GET s3://acme/: NoSuchBucket')", null],
+])('the newest backup of a bucket that has %s', (_, change, newest) => {
+  const work = `take_backup(dict(config, bucket=''))\n${change}\nanswer = find_newest(config)`
+  expect(takeBackup('nothing', work).answer).toMatchObject({ newest })
+})
+
 test('a backup fails if the upload is denied', () => {
   expect(() => takeBackup('PUT')).toThrow('PUT is denied')
 })

@@ -53,6 +53,7 @@ async function upgrade(
 
   const context = {
     spec: readRequest({ 'cluster-name': 'a' }).spec,
+    changes: { pending: [], formers: [{}], unknown: [] },
     aws: {},
     runner,
     log: silentLog,

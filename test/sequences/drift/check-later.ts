@@ -1,6 +1,7 @@
 import { requestOf } from '../../operations/command-request.ts'
 import { observe } from '../../simulator/observe.ts'
 import type { Interrupt, Play, Result } from '../../simulator/play.ts'
+import { configOf, sizeOf } from '../invariants/requests.ts'
 import type { Violation } from '../invariants/turn.ts'
 import { CRASH } from '../invariants/work-done.ts'
 import { CHECKS } from './clusters.ts'
@@ -115,6 +116,37 @@ async function* restore(user: Play, nth = 0): AsyncIterable<Violation> {
   if (lost) yield ['a restored cluster has deleted backups that backup-keep keeps', lost]
 }
 
+/** What a restore has to bring back. */
+function describeCluster(user: Play): string {
+  const machines = user.machines('shop')
+  const servers = machines.filter(({ role }) => role === 'server')
+  const settings = servers.map(({ config, backup }) => [
+    configOf(config),
+    backup?.bucket,
+    backup?.everySeconds,
+  ])
+  return JSON.stringify({ settings, size: sizeOf(machines) })
+}
+
+/** A cluster takes a scheduled backup, is deleted or loses its servers, and is restored without any setting. It is as before. */
+async function* replace(user: Play, nth = 0): AsyncIterable<Violation> {
+  const servers = user.machines('shop').filter(({ role }) => role === 'server')
+  const { outputs } = await user.run(`verify shop ${CHECKS} --json`)
+  const isSettled = outputs['verdict'] === 'pass' && !outputs['caveats']?.includes('pending')
+  if (!isSettled || !servers.every(({ backup }) => backup?.everySeconds)) return
+  const before = describeCluster(user)
+  await user.backUpOnSchedule(1)
+  const newest = observe(user.account).backups.findLast((key) => key.startsWith('shop/'))
+  if (nth) await user.lose(...servers.map(({ name }) => name))
+  else if ((await user.run('down shop --protect=false --timeout 3m')).exitCode) return
+  const { exitCode, text } = await user.run(
+    `${UP} --restore-from s3://acme/${newest} --isolate=false --ttl 30d`,
+  )
+  if (exitCode) return yield ['a changed cluster can’t be restored', text.slice(-600)]
+  const after = describeCluster(user)
+  if (after !== before) yield ['a restore has undone a change', `${after}, not ${before}`]
+}
+
 /** A second job of the run asks for the cluster between the steps of the first. A third one follows both. */
 async function* jobs(user: Play): AsyncIterable<Violation> {
   const job = `uses cluster shop --timeout 3m ${CHECKS}`
@@ -169,7 +201,7 @@ async function* kill(user: Play, nth = 0): AsyncIterable<Violation> {
   }
 }
 
-export const LATER = { time, restore, jobs, kill }
+export const LATER = { time, restore, replace, jobs, kill }
 
 /** Runs one of these on the cluster `shop`. @param nth chooses a variant */
 export async function checkLater(user: Play, name: string, nth = 0) {

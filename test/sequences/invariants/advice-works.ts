@@ -1,5 +1,6 @@
 import { lineOf } from '../../simulator/command-line.ts'
-import { type Invariant, launchedIn, own } from './turn.ts'
+import { isChange } from '../../simulator/play.ts'
+import { type Invariant, launchedIn, own, type Turn } from './turn.ts'
 
 const FLAGS = 'restart|dry-run|protect|only-own|keep-existing|import'
 const VALUE = `(?:'[^']*'|[\\w/@=+-](?:[\\w./:@=,+-]*[\\w/])?)`
@@ -50,3 +51,20 @@ export const adviceWorks: Invariant = function* (turn) {
   if (isRefusal || (result.exitCode === 1 && advice.includes(typed) && !leadsOn))
     yield [`the recommended ${operation} can’t be run`, error]
 }
+
+// `--ttl 4h` and `--isolate=false` on the command line, and `ttl: 4h` in a workflow.
+const SETTING = /(?:\b(?:[Ss]et|such as|with|add|size:)) (?:--([\w-]+)[ =]|([\w-]+): )([\w/:-]*\w)/
+
+/** The line that a refusal advises: a whole command, or else the refused one with the setting that it names. Undefined if the user has to choose. */
+export function adviceOfRefusal({ line, result }: Turn): string | undefined {
+  const [{ hint = '' } = {}] = result.errors
+  if (result.exitCode !== 1 || result.interruptedAt || result.calls.some(changesCluster)) return undefined
+  const [command] = adviceIn(hint).filter((one) => !one.startsWith('down '))
+  if (command) return command
+  const [, option, input, value] = SETTING.exec(hint) ?? []
+  if (!value || /[A-Z]{3}/.test(value)) return undefined
+  return lineOf({ ...line, options: { ...line.options, [option ?? input]: value } })
+}
+
+/** A refused run still takes its lease. */
+const changesCluster = (call: string) => isChange(call) && !/Parameters?$/.test(call)

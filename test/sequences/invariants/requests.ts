@@ -85,7 +85,8 @@ const AS_GIVEN = [
 /** The settings of a command, in the form in which machines show them. */
 export function settingsIn({ options }: CommandLine): Record<string, string> {
   const settings = Object.fromEntries(Object.entries(options).filter(([name]) => AS_GIVEN.includes(name)))
-  if (options['rke2-config']) settings['rke2-config'] = configOf(parse(options['rke2-config']))
+  if (options['rke2-config'])
+    settings['rke2-config'] = configOf(options['rke2-config'] === 'none' ? {} : parse(options['rke2-config']))
   if (options['backup-every'])
     settings['backup-every'] = String(millisecondsOf(options['backup-every']) / 1000)
   if (!options['node-groups']) return settings

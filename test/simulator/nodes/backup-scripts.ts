@@ -47,7 +47,8 @@ function takeBackup(datastore: Datastore, { machine, bucket, now }: OnMachine) {
   )
   for (const old of own.toSorted((a, b) => a.localeCompare(b)).slice(0, -2 * backup.keep))
     bucket.objects.delete(old)
-  return { ...answer, place: `s3://${backup.bucket}/${key}.db` }
+  machine.disk.lastBackup = `s3://${backup.bucket}/${key}.db`
+  return { ...answer, place: machine.disk.lastBackup }
 }
 
 /** The scripts that back a cluster up, and restore it. */
@@ -56,6 +57,18 @@ export const backupScripts: Scripts = {
   'install-backup'({ machine, settings }) {
     machine.disk.backup = JSON.parse(settings['BACKUP_CONFIG'] ?? '')
     return {}
+  },
+  'remove-backup'({ machine: { disk } }) {
+    Object.assign(disk, { backup: undefined, lastBackup: undefined })
+    return {}
+  },
+  'find-newest-backup'({ machine: { disk }, bucket }) {
+    if (!disk.backup?.bucket) return null
+    const { bucket: name, folder } = disk.backup
+    const key = [...bucket.objects.keys()].findLast(
+      (one) => one.startsWith(`${folder}/`) && one.endsWith('.db'),
+    )
+    return { newest: key ? { place: `s3://${name}/${key}`, ageSeconds: 0 } : null }
   },
   'take-backup': withApi(takeBackup),
   'fetch-snapshot'({ machine: { disk }, settings: { URL_PARAMETER }, readParameter }) {

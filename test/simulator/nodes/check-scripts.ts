@@ -49,9 +49,9 @@ export const noSnapshots = {
   ...{ s3: false, count: 0, newest: '', ageSeconds: 0, bytes: 0, fault: '', upSeconds: 600 },
 }
 
-const backupStatus = ({ everySeconds }) => ({
-  everySeconds,
-  place: '',
+const backupStatus = ({ backup, lastBackup = '' }) => ({
+  everySeconds: backup.everySeconds,
+  place: lastBackup,
   ageSeconds: 0,
   error: '',
   errorAgeSeconds: 0,
@@ -120,7 +120,7 @@ function checkServer({ fleet, machine }: OnMachine) {
       ...(machine.rke2 && machine.disk.member ? { status, members } : { status: null, members: null }),
       ...{ alarms: [], errors: {} },
     },
-    snapshots: { ...noSnapshots, ...(machine.disk.backup && { backup: backupStatus(machine.disk.backup) }) },
+    snapshots: { ...noSnapshots, ...(machine.disk.backup && { backup: backupStatus(machine.disk) }) },
     encryption: encrypted,
     latency: newLatency,
     api: { ready: healthy, parts: 37, failed: [], error: healthy ? '' : 'connection refused' },

@@ -13,6 +13,7 @@ export const imageScripts: Scripts = {
       states: rke2 ? JSON.parse(settings['IMAGES'] ?? '').map(stateOf) : null,
     }
   },
+  'evict-outdated': () => ({ evicted: 0, remaining: [] }),
   'load-image'({
     machine: { disk },
     settings: { IMAGE_ID = '', NAMES, URL_PARAMETER, FILE },

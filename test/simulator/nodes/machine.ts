@@ -62,6 +62,10 @@ export interface Disk {
   resumed?: string
   order?: string
   published?: string
+  /** Where its last backup went. */
+  lastBackup?: string
+  /** The checksums of the manifests that it has applied, by the names of their Addons. */
+  addons?: Record<string, string>
   backup?: { bucket: string; folder: string; keep: number; everySeconds: number; record: object }
   /** The place of the snapshot that it has fetched, and what it has restored. */
   fetched?: string

@@ -1,4 +1,4 @@
-import { publicEncrypt } from 'node:crypto'
+import { createHash, publicEncrypt } from 'node:crypto'
 import { gzipSync } from 'node:zlib'
 import { parse } from 'yaml'
 import { storedKubeconfig } from '../../decisions/state/stored-kubeconfig.ts'
@@ -53,6 +53,11 @@ const join = (unit: 'server' | 'agent') => (on: OnMachine) => {
 
 export const ciliumValuesOf = (manifest: string): string => parse(manifest)?.spec?.valuesContent ?? ''
 
+function applyManifest({ disk }, file, base64) {
+  const checksum = createHash('sha256').update(Buffer.from(base64, 'base64')).digest('hex')
+  disk.addons = { ...disk.addons, [file.split('.')[0]]: checksum }
+}
+
 /** The scripts that make a cluster of machines. */
 export const startScripts: Scripts = {
   ready: () => ({ arch: 'x86_64', os: 'Ubuntu 24.04', kernel: '6.8' }),
@@ -70,7 +75,11 @@ export const startScripts: Scripts = {
   },
   'import-images': () => ({ images: 20 }),
   'forget-machine': () => ({ forgotten: true }),
-  'write-manifests': () => ({ written: 1 }),
+  'write-manifests'({ machine, settings }) {
+    for (const [at, file] of wordsOf(settings['FILES']).entries())
+      applyManifest(machine, file, settings[`TEXT_${at}`])
+    return { written: 1 }
+  },
   'write-policies': () => ({ written: 1 }),
   'start-first-server'(on) {
     const { fleet, machine, settings } = on
@@ -176,7 +185,18 @@ export const startScripts: Scripts = {
   }),
   'chart-policy': () => ({}),
   'await-system': () => ({ missing: [] }),
-  'addon-checksums': withApi(() => ({})),
+  'addon-checksums': withApi((_, { fleet, machine }) => {
+    const members = Object.values(fleet.machines).filter(
+      ({ disk }) => disk.datastore === machine.disk.datastore,
+    )
+    return Object.assign({}, ...members.map(({ disk }) => disk.addons))
+  }),
+  'withdraw-manifests': () => ({}),
+  'update-manifest': withApi((_, { machine, settings }) => {
+    applyManifest(machine, settings['FILE'], settings['TEXT'])
+    return {}
+  }),
+  'install-volume-marks': () => ({}),
   'retire-manifests': () => ({ retired: 0 }),
   'cilium-rollout': withApi((datastore, { fleet, settings }) => {
     const [desired, available] = [Object.keys(datastore.nodes).length, readyNodesOf(fleet, datastore).length]

@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto'
 import { appendFileSync, mkdirSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { paths } from '../paths.ts'
-import { pullFault } from './images.ts'
+import { importedId, pullFault } from './images.ts'
 import type { ContainerSpec, Pod } from './pod.ts'
 import type { ContainerRecord, ContainerState } from './pod-status.ts'
 import type { ContainerContext, RunningContainer } from './runner.ts'
@@ -86,6 +86,7 @@ function backOffPull(container: Container, fault: string, changed: () => void): 
 
 function start(container: Container, contextOf: ContextOf): void {
   container.id = randomBytes(32).toString('hex')
+  container.imageId = importedId(container.spec.image)
   container.startedAt = new Date()
   const write = (line: string) =>
     appendFileSync(container.logFile, `${new Date().toISOString()} stdout F ${line}\n`)

@@ -108,9 +108,14 @@ export const holdsImage = (images: ReadonlySet<string>, image: string): boolean 
 /** containerd's error message when `image` can't be pulled, or undefined. */
 export function pullFault(image: string, imported: ReadonlySet<string>): string | undefined {
   if (holdsImage(imported, image) || KNOWN.some((known) => known.test(image))) return undefined
-  const names = [image, `docker.io/${image}`, `docker.io/library/${canonical(image)}`]
+  return importedId(image) ? undefined : pullFailure(image)
+}
+
+/** The ID of the image that ctr has imported under this name, which CRI reports for an image without a digest. */
+export function importedId(image: string): string | undefined {
   const named = namedImages()
-  return names.some((name) => name in named) ? undefined : pullFailure(image)
+  const names = [image, `docker.io/${image}`, `docker.io/library/${canonical(image)}`]
+  return names.map((name) => named[name]?.id).find(Boolean)
 }
 
 export function pullFailure(image: string): string {

@@ -18,6 +18,8 @@ export type ContainerState =
 export interface ContainerRecord {
   id: string
   spec: ContainerSpec
+  /** Of the build that it has started from, if ctr has imported that. */
+  imageId?: string | undefined
   state: ContainerState
   /** State of its last termination, if any. */
   lastEnd: ContainerState | undefined
@@ -81,10 +83,10 @@ export function podStatus({
       condition('ContainersReady', ready, notReady),
       condition('PodScheduled', true),
     ],
-    containerStatuses: containers.map(({ id, spec, state, lastEnd, ready: isReady, restarts }) => ({
+    containerStatuses: containers.map(({ id, imageId, spec, state, lastEnd, ready: isReady, restarts }) => ({
       name: spec.name,
       image: spec.image,
-      imageID: 'waiting' in state ? '' : spec.image,
+      imageID: 'waiting' in state ? '' : (imageId ?? spec.image),
       ...('waiting' in state ? {} : { containerID: `containerd://${id}` }),
       ready: isReady,
       started: 'running' in state,

@@ -2,9 +2,10 @@ import { allOf } from '../../../runtime/all-of.ts'
 import { firstLines, shorten } from '../../../runtime/name-ranges.ts'
 import { isOrAre, pluralize } from '../../../runtime/pluralize.ts'
 import readReport from './scripts/check-cis-report.py'
-import { runTests, type TestRun } from './test-runs/test-run.ts'
+import { runTests } from './test-runs/test-run.ts'
 import { LABELS, privilegedNamespace, testPod } from './test-runs/test-run-manifest.ts'
 import type { TestProgress } from './test-runs/test-run-scripts.ts'
+import type { TestRun } from './test-runs/test-suite.ts'
 import { type Check, fail, noServers, pass, type Verdict } from './verdict/check.ts'
 
 export const cis: Check = {

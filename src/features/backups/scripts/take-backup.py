@@ -1,4 +1,5 @@
-# `now` takes a backup, `schedule` takes one whenever it is due. A backup is NAME.db, the snapshot, and NAME.json, its record. The record is
+# `now` takes a backup, `schedule` takes one whenever it is due, and `newest` looks for the last one.
+# A backup is NAME.db, the snapshot, and NAME.json, its record. The record is
 # written last and deleted first, so a backup with a record is whole.
 import calendar, contextlib, fcntl, glob, hashlib, json, os, re, subprocess, sys, time
 
@@ -156,8 +157,23 @@ def attempt(work):
             note(error=str(error)[:300], failedAt=time.time())
             raise SystemExit(str(error))
 
+def find_newest(config):
+    try:
+        backups = whole_backups(s3_names(config['bucket'], config['folder']))
+    except SystemExit as error:
+        if 'NoSuchBucket' not in str(error):
+            raise
+        backups = []
+    if not backups:
+        return {'newest': None}
+    place = 's3://{bucket}/{folder}/'.format(**config) + backups[-1] + '.db'
+    return {'newest': {'place': place, 'ageSeconds': round(time.time() - time_of(backups[-1]))}}
+
 def main(mode):
     os.umask(0o077)
+    if mode == 'newest':
+        config = read_json(HOME + 'config.json')
+        return print(json.dumps(find_newest(config) if config['bucket'] else None))
     if mode == 'now':
         return print(json.dumps(attempt(take_backup)))
     # After a failure systemd starts it again.

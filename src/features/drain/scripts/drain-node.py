@@ -11,7 +11,7 @@ import time
 from contextlib import suppress
 from typing import NamedTuple
 
-from lib import kube, node, pages
+from lib import eviction, kube, node, pages
 
 NAME = node.setting('NODE')
 PAUSE_SECONDS = 1
@@ -91,21 +91,12 @@ def evict(pod: kube.Object, progress: Progress) -> str:
     # Without a budget, all replicas on this node would end at once.
     if node.setting('KEEP_ONE') == 'true' and controller in progress.disturbed and is_last_ready(pod):
         return 'no other replica is ready yet'
-    namespace, name = pod['metadata']['namespace'], pod['metadata']['name']
-    eviction = {
-        'apiVersion': 'policy/v1',
-        'kind': 'Eviction',
-        'metadata': {'namespace': namespace, 'name': name},
-        'deleteOptions': {'preconditions': {'uid': pod['metadata']['uid']}},
-    }
-    path = f'/api/v1/namespaces/{namespace}/pods/{name}/eviction'
     try:
-        kube.kubectl('create', '--raw', path, '-f', '-', stdin=json.dumps(eviction))
+        eviction.evict(pod)
     except kube.KubeError as error:
         if error.reason == 'TooManyRequests':
             return 'its PodDisruptionBudget currently blocks eviction'
-        if error.reason not in ('NotFound', 'Conflict'):
-            return str(error)[:160]
+        return str(error)[:160]
     if controller and controller not in progress.disturbed:
         progress.disturbed.append(controller)
     return 'still terminating'

@@ -1,4 +1,4 @@
-import type { TestRun } from '../../../../src/actions/verify-ha/checks/test-runs/test-run.ts'
+import type { TestRun } from '../../../../src/actions/verify-ha/checks/test-runs/test-suite.ts'
 import type { Programs } from './run-script.ts'
 
 /** An API of one pod, that of a test run. A program that is called for anything else fails the test. */

@@ -1,5 +1,5 @@
 import type { ConformanceMode } from '../probes/test-modes.ts'
-import type { TestRun, TestSuite } from './test-run.ts'
+import type { TestRun, TestSuite } from './test-suite.ts'
 
 /**
  * The tests of `smoke`, which a wrong setting of RKE2 can break. The webhook also needs a Deployment, and the Service needs DNS. Each name matches exactly

@@ -1,5 +1,5 @@
 import type { ConnectivityTestMode } from '../probes/test-modes.ts'
-import type { TestRun, TestSuite } from './test-run.ts'
+import type { TestRun, TestSuite } from './test-suite.ts'
 
 /** What to run of `cilium connectivity test`. */
 export interface ConnectivityTestRun extends TestRun {

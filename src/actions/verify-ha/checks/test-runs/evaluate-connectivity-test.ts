@@ -2,8 +2,8 @@ import { UNPULLED } from '../../../../decisions/failures/pod-reasons.ts'
 import { firstLines, shorten } from '../../../../runtime/name-ranges.ts'
 import { fail, pass, type Verdict } from '../verdict/check.ts'
 import { PULL_REMEDY } from './pull-failure.ts'
-import type { TestRun } from './test-run.ts'
 import type { TestProgress } from './test-run-scripts.ts'
+import type { TestRun } from './test-suite.ts'
 
 // cilium-cli's last lines (connectivity/check/context.go).
 const PASSED = /All (\d+) tests \(\d+ actions\) successful, (\d+) tests skipped/

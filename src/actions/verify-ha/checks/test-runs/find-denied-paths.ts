@@ -4,7 +4,7 @@ import { observeConnectivity } from '../connections/observe-connectivity.ts'
 import type { CheckContext } from '../probes/check-context.ts'
 import { gatherFacts } from '../probes/facts.ts'
 import { testNamespace } from '../test-pods/test-pods.ts'
-import type { TestRun } from './test-run.ts'
+import type { TestRun } from './test-suite.ts'
 
 const NEEDED: readonly Observation['path'][] = ['pod', 'service', 'api-service', 'dns', 'from-api']
 

@@ -1,5 +1,5 @@
 import { RESTRICTED } from '../probes/restricted.ts'
-import type { TestRun } from './test-run.ts'
+import type { TestRun } from './test-suite.ts'
 
 // A pod may live this much longer than its tests: to pull its image, and to keep its results for a later run that resumes.
 const RESERVE_SECONDS = 1200

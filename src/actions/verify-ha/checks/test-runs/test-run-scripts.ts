@@ -15,8 +15,8 @@ import reportProgress from '../scripts/check-tests-progress.py'
 import functions from '../scripts/check-tests-run.sh'
 import start from '../scripts/check-tests-start.sh'
 import stop from '../scripts/check-tests-stop.sh'
-import type { TestRun } from './test-run.ts'
 import { allowAll, longestLife } from './test-run-manifest.ts'
+import type { TestRun } from './test-suite.ts'
 
 const progress = z.object({
   /** The pod's phase; Missing if there is no pod, Leftover while an earlier run is being deleted: then start again. Refused if admission forbids the run. */

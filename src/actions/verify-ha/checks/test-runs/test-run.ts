@@ -1,73 +1,17 @@
-import { mkdir } from 'node:fs/promises'
-import { join } from 'node:path'
 import type { ClusterNode } from '../../../../decisions/state/nodes.ts'
 import { throwIfAwsTrouble } from '../../../../platform/aws/aws-trouble.ts'
-import { readFileParts } from '../../../../platform/nodes/file-parts.ts'
-import { unpack } from '../../../../platform/nodes/node-text.ts'
-import { describeError, firstLineOf, UserError } from '../../../../runtime/errors.ts'
+import { describeError, firstLineOf } from '../../../../runtime/errors.ts'
 import { step } from '../../../../runtime/next-step.ts'
 import { type Probe, waitFor } from '../../../../runtime/wait-for.ts'
-import { withPath, writeTextFile } from '../../../../runtime/write-fault.ts'
 import type { CheckContext } from '../probes/check-context.ts'
 import { queryAnyNode } from '../probes/query-nodes.ts'
 import { fail, type Verdict } from '../verdict/check.ts'
+import { type CopiedResults, copyFiles } from './copy-results.ts'
 import { refusedTests } from './refused-tests.ts'
 import { longestLife } from './test-run-manifest.ts'
-import { fileScript, pollScript, startScript, stopScript, type TestProgress } from './test-run-scripts.ts'
+import { pollScript, startScript, stopScript, type TestProgress } from './test-run-scripts.ts'
+import type { TestRun } from './test-suite.ts'
 import { describeProgress, watchRun } from './watch-run.ts'
-
-/** A third-party test suite that runs as one pod in the cluster. */
-export interface TestSuite {
-  /** Name of the check and of its input, of the pod, and of its first container. */
-  readonly name: string
-  /** The suite's name in sentences, such as `conformance tests`. */
-  readonly title: string
-  readonly log: LogPatterns
-  /** Results of a lasting run, below /tmp/results in the pod. The first one is the log, which a failed short run keeps too. */
-  readonly files: readonly string[]
-  /** The one of `files` that is the log of the pod, if the tests don't write it themselves. */
-  readonly logFile?: string
-  /** Whether the tests delete what they have created when they get SIGINT. Its image needs a shell. */
-  readonly cleansUpOnInterrupt?: true
-  /** A label of the namespaces that the tests create under random names. */
-  readonly namespaceLabel?: string
-  /** Python that converts a log that is not made of lines. Its argument is the path of the log. */
-  readonly readLog?: string
-}
-
-/** Python regular expressions that find progress and results in the log. */
-interface LogPatterns {
-  /** The first group captures the number of selected tests. */
-  readonly total: string
-  /** Separates the output of one test from that of the next. */
-  readonly next: string
-  /** Matches the output of a failed test. */
-  readonly failed: string
-  /** The first group captures a failed test's name in its output. */
-  readonly name?: string
-  /** The images that the tests need; default is all. Some tests ask for one that does not exist. */
-  readonly image?: string
-  /** Lines that count the results. */
-  readonly summary: string
-  /** Lines that name what failed. */
-  readonly failure: string
-  /** The line in a failed test's output that says why. */
-  readonly cause?: string
-  /** Lines of a test that tries again and again, instead of failing. */
-  readonly retry?: string
-}
-
-export interface TestRun {
-  readonly suite: TestSuite
-  /** Each mode has its own namespace, so that a short run does not stop a long one. */
-  readonly namespace: string
-  /** The time limit of the tests. */
-  readonly testSeconds: number
-  /** Whether the run outlives a lost runner: the next run in the same mode resumes waiting for it. Its files are copied from the cluster. */
-  readonly lasting: boolean
-  /** What the tests create outside of `namespace`, as paths of the API. It is deleted with the run. */
-  readonly alsoCreated: readonly string[]
-}
 
 interface TestRunOptions {
   readonly context: CheckContext
@@ -82,40 +26,64 @@ interface TestRunOptions {
   readonly evaluate: (progress: TestProgress) => Verdict
 }
 
+/** How a run has ended. After the last two, it stays in the cluster for the next verification. */
+type RunOutcome = 'finished' | 'already-deleted' | 'still-running' | 'results-not-copied'
+
 /** Runs the tests in the cluster, waits for their end, and deletes what they created, except a lasting run that goes on. */
 export async function runTests(options: TestRunOptions): Promise<Verdict> {
-  const { context, run, evaluate } = options
-  const { name, title } = run.suite
-  let last: TestProgress | undefined
-  let isKept = false
+  const { context, run } = options
+  let outcome: RunOutcome = 'finished'
   try {
-    last = await startRun(options)
-    if (last.phase === 'Refused') return refusedTests(last)
-    if (last.continued) context.log.info(`an earlier run of the ${title} is still there, and continues`)
-    isKept = run.lasting
-    const { stopped, last: final } = await waitForEnd(options, last)
-    last = final
-    isKept = run.lasting && last.phase === 'Running' && !stopped
-    if (isKept)
-      return fail(
-        'tests-still-running',
-        `could not wait for the end of the tests: ${last.reason}`,
-        `They continue in the cluster. Run ${step('verify-ha')} again with the same value of ${name}: it waits for their result.`,
-        { undecided: true },
-      )
-    const verdict = stopped ?? evaluate(last)
-    const hasResults = run.lasting && ['Succeeded', 'Failed'].includes(last.phase)
-    const hasLog = last.phase === (stopped ? 'Running' : 'Failed')
-    const { paths, fault } = await copyFiles(options, { hasResults, hasLog })
-    isKept = hasResults && fault !== undefined
-    return withFiles(verdict, { paths, fault }, isKept)
+    const started = await startRun(options)
+    if (started.cleaned) outcome = 'already-deleted'
+    if (started.phase === 'Refused') return refusedTests(started)
+    if (started.continued)
+      context.log.info(`an earlier run of the ${run.suite.title} is still there, and continues`)
+    // If this job is cancelled while it waits, a lasting run goes on.
+    if (run.lasting) outcome = 'still-running'
+    const concluded = await concludeRun(options, await waitForEnd(options, started))
+    outcome = concluded.outcome
+    return concluded.verdict
   } finally {
-    if (isKept) context.log.notice(`the ${title} are still in the cluster, in the namespace ${run.namespace}`)
-    else if (!last?.cleaned) await cleanUp(options)
+    await leaveOrDelete(options, outcome)
   }
 }
 
-const withFiles = (verdict: Verdict, { paths, fault }: CopiedResults, isKept: boolean): Verdict => ({
+async function concludeRun(
+  options: TestRunOptions,
+  { last, stopped }: TestRunEnding,
+): Promise<{ verdict: Verdict; outcome: RunOutcome }> {
+  const { run, evaluate } = options
+  if (run.lasting && last.phase === 'Running' && !stopped)
+    return { verdict: stillRunning(run, last), outcome: 'still-running' }
+  const verdict = stopped ?? evaluate(last)
+  const hasResults = run.lasting && ['Succeeded', 'Failed'].includes(last.phase)
+  const hasLog = last.phase === (stopped ? 'Running' : 'Failed')
+  const copied = await copyFiles(options, { hasResults, hasLog })
+  const canCopyLater = hasResults && copied.fault !== undefined
+  const ended = last.cleaned ? 'already-deleted' : 'finished'
+  return {
+    verdict: withFiles(verdict, copied, canCopyLater),
+    outcome: canCopyLater ? 'results-not-copied' : ended,
+  }
+}
+
+const stillRunning = ({ suite }: TestRun, { reason }: TestProgress): Verdict =>
+  fail(
+    'tests-still-running',
+    `could not wait for the end of the tests: ${reason}`,
+    `They continue in the cluster. Run ${step('verify-ha')} again with the same value of ${suite.name}: it waits for their result.`,
+    { undecided: true },
+  )
+
+async function leaveOrDelete(options: TestRunOptions, outcome: RunOutcome): Promise<void> {
+  const { context, run } = options
+  if (outcome === 'finished') await cleanUp(options)
+  else if (outcome !== 'already-deleted')
+    context.log.notice(`the ${run.suite.title} are still in the cluster, in the namespace ${run.namespace}`)
+}
+
+const withFiles = (verdict: Verdict, { paths, fault }: CopiedResults, canCopyLater: boolean): Verdict => ({
   ...verdict,
   ...('remedy' in verdict && paths[0] && { remedy: `${verdict.remedy} The whole log is in ${paths[0]}.` }),
   evidence: [...(verdict.evidence ?? []), ...paths.map((path) => `results: ${path}`)],
@@ -123,35 +91,9 @@ const withFiles = (verdict: Verdict, { paths, fault }: CopiedResults, isKept: bo
     fault === undefined
       ? []
       : [
-          `the results could not be copied: ${fault}${isKept ? `. Run ${step('verify-ha')} again to copy them` : ''}`,
+          `the results could not be copied: ${fault}${canCopyLater ? `. Run ${step('verify-ha')} again to copy them` : ''}`,
         ],
 })
-
-interface CopiedResults {
-  readonly paths: readonly string[]
-  readonly fault?: string | undefined
-}
-
-/**
- * Copies the results, or the pod's log if there are none. A failure is returned and not thrown, because the
- * verdict matters more: the results then stay in the cluster for the next run.
- */
-async function copyFiles(
-  options: TestRunOptions,
-  { hasResults, hasLog }: { hasResults: boolean; hasLog: boolean },
-): Promise<CopiedResults> {
-  const { context, servers, directory } = options
-  const run = { ...options.run, lasting: hasResults }
-  const files = hasResults ? run.suite.files : run.suite.files.slice(0, hasLog ? 1 : 0)
-  const server = servers.find(({ state }) => state === 'running')
-  if (!server || !directory || !files.length) return { paths: [] }
-  try {
-    return { paths: await copyResults(context, run, server, { directory, files }) }
-  } catch (error) {
-    context.signal.throwIfAborted()
-    return { paths: [], fault: firstLineOf(error) }
-  }
-}
 
 // How long the namespace of an earlier run may take to be deleted: its pods get 30 s to end.
 const LEFTOVER_SECONDS = 120
@@ -246,45 +188,4 @@ async function cleanUp({ context, run, servers }: TestRunOptions): Promise<void>
       `the ${run.suite.title} are still in the cluster. They will be deleted by the next run, or automatically in ${Math.round(longestLife(run) / 60)} minutes. Cleanup failed: ${describeError(error)}`,
     )
   }
-}
-
-/**
- * Copies files of a run through one server to a directory of this machine. Nothing is changed, except that the job's secrets are redacted.
- * @returns the paths
- * @throws UserError if a part of a file can't be read
- */
-async function copyResults(
-  context: CheckContext,
-  run: TestRun,
-  server: ClusterNode,
-  { directory, files }: { directory: string; files: readonly string[] },
-): Promise<string[]> {
-  await withPath(directory, () => mkdir(directory, { recursive: true }))
-  const paths: string[] = []
-  for (const file of files) {
-    const path = join(directory, file)
-    const bytes = await readPacked(context, run, server, file)
-    const text = bytes.toString()
-    const redacted = context.redact?.(text) ?? text
-    // A log need not be valid UTF-8.
-    await writeTextFile(path, redacted === text ? bytes : redacted)
-    paths.push(path)
-  }
-  return paths
-}
-
-async function readPacked(
-  { runner }: CheckContext,
-  run: TestRun,
-  server: ClusterNode,
-  name: string,
-): Promise<Buffer> {
-  const [file] = await readFileParts(
-    (part, nodes) => runner.run(fileScript(run, name, part), nodes),
-    [server],
-  )
-  if (!file || file.fault)
-    throw new UserError(`${server.name}: ${name}: ${file?.fault ?? 'no answer'}`, { code: 'file-unreadable' })
-  // gzip's checksum shows whether anything is missing.
-  return unpack(file.packed, 256)
 }

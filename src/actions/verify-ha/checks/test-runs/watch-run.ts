@@ -3,8 +3,8 @@ import type { CheckContext } from '../probes/check-context.ts'
 import { fail, type Verdict } from '../verdict/check.ts'
 import { describePulls, longestFailing, notPulled, PULL_REMEDY } from './pull-failure.ts'
 import { refusedTests } from './refused-tests.ts'
-import type { TestRun } from './test-run.ts'
 import type { TestProgress } from './test-run-scripts.ts'
+import type { TestRun } from './test-suite.ts'
 
 // A test that retries would otherwise go on until the limit of the whole run. Cilium's health checks take a minute to see a repair.
 const STUCK_SECONDS = 90
