@@ -110,7 +110,6 @@ const REFUSED: Changes = {
   'cloud-provider': ['aws', /cloud-provider: a running cluster/],
   balancer: ['nlb', /balancer: a running cluster/],
   isolate: ['true', /isolate: a running cluster/],
-  manifests: ['{apiVersion: v1, kind: Namespace, metadata: {name: shop}}', /manifests: a running cluster/],
   'permissions-boundary': [
     'arn:aws:iam::123456789012:policy/limit',
     /permissions-boundary: a running cluster/,
@@ -155,7 +154,7 @@ async function ignoredBy(played: Played, changes: Changes): Promise<string[]> {
 }
 
 test('every setting is in a table', () => {
-  // images.test.ts loads images into a running cluster.
+  // images.test.ts and update-manifests.test.ts give the other two to a running cluster.
   const tables = {
     ...APPLIED,
     ...APPLIED_TOO,
@@ -165,7 +164,9 @@ test('every setting is in a table', () => {
     ...REFUSED,
     ...REFUSED_ON_OWN_MACHINES,
   }
-  expect(new Set([...Object.keys(tables), ...OF_THE_RUN, 'images'])).toEqual(new Set(Object.keys(entries)))
+  expect(new Set([...Object.keys(tables), ...OF_THE_RUN, 'images', 'manifests'])).toEqual(
+    new Set(Object.keys(entries)),
+  )
 })
 
 test.each(Object.entries({ APPLIED, APPLIED_TOO, REPORTED, REPORTED_TOO }))(

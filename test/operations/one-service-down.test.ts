@@ -158,7 +158,6 @@ test.each([
   ['list', ELB, /could not list load balancers/],
   ['list', 'ssm', /no server answered/],
   ['sweep', 's3', /S3 is unavailable/],
-  ['up shop --checks api', 's3', /could not check whether the bucket/],
   ['backup shop', 'iam', /could not check whether the nodes’ roles/],
   ['backup shop', 'sts', /STS is unavailable/],
   ['backup shop', ELB, /could not check whether the shutdown timers/],

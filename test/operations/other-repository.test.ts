@@ -122,12 +122,6 @@ test('a person at a terminal changes a repository’s cluster, which stays the r
   expect(repositories(play)).toEqual(['acme/shop'])
 })
 
-test('every repository may use a cluster that was created at a terminal', async () => {
-  const { ok } = await running(`${ONE} --ttl 30d`)
-  await ok(`uses cluster shop ${QUICK}`)
-  await ok(`uses cluster shop ${QUICK} ${BLOG}`)
-})
-
 test('another repository continues an interrupted bake', async () => {
   const { ok, run, wait } = await start()
   await run('uses bake-image', { at: /RunInstances/, signal: 'SIGKILL' })

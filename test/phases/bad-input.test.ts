@@ -262,7 +262,12 @@ test('runner is the public address from address-url', async () => {
   afterTest(() => server.close())
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve))
   const addressUrl = `http://127.0.0.1:${(server.address() as AddressInfo).port}`
-  const ranges = { allowedCidrs: ['10.0.0.0/8', 'runner'], expose: [80], exposeCidrs: [], addressUrl }
+  const ranges = {
+    allowedCidrs: ['10.0.0.0/8', 'runner'],
+    expose: [80],
+    exposeCidrs: ['allowed-cidrs'],
+    addressUrl,
+  }
   const resolveRanges = () => clientRanges(ranges)
   const resolved = ['10.0.0.0/8', '203.0.113.7/32']
   expect(await resolveRanges()).toEqual({ allowed: resolved, exposed: resolved, runner: '203.0.113.7/32' })

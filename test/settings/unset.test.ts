@@ -30,15 +30,16 @@ test('none in a config file unsets a setting, and an input unsets that of the fi
   expect(debugOnNodes()).toEqual([true, true])
   await ok(`upgrade shop --rke2-config none ${QUICK}`)
   expect(debugOnNodes()).toEqual([undefined, undefined])
+  const backupsOnServer = () => machines().find(({ role }) => role === 'server').backup
   const file = `${directory}/cluster.yaml`
   writeFileSync(file, 'backup-to: s3://acme')
   await ok(`up shop --config ${file} --backup-to none ${QUICK}`)
-  expect(machines()[0].backup).toBeUndefined()
+  expect(backupsOnServer()).toBeUndefined()
   await ok(`up shop --config ${file} ${QUICK}`)
-  expect(machines()[0].backup).toMatchObject({ bucket: 'acme' })
+  expect(backupsOnServer()).toMatchObject({ bucket: 'acme' })
   writeFileSync(file, 'backup-to: none')
   await ok(`up shop --config ${file} ${QUICK}`)
-  expect(machines()[0].backup).toBeUndefined()
+  expect(backupsOnServer()).toBeUndefined()
 })
 
 test('on EC2, ttl: none needs protect', async () => {

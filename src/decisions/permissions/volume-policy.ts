@@ -1,3 +1,4 @@
+import { mayRetain } from '../state/retention.ts'
 import { tagKeys } from '../state/tags.ts'
 import { EBS_KEY_USES } from './ebs-key.ts'
 import { type ArnScope, allow, onlyTag } from './permission.ts'
@@ -26,10 +27,14 @@ export function volumeStatements({ cluster, partition }: Pick<ArnScope, 'cluster
     allow('ec2:CreateVolume', any('volume'), ofCluster('RequestTag', cluster)),
     allow('ec2:CreateTags', any('volume'), { StringEquals: { 'ec2:CreateAction': 'CreateVolume' } }),
     // Not the driver's: servers note each volume's reclaim policy when they shut down.
-    allow('ec2:CreateTags', any('volume'), {
-      ...ofCluster('ResourceTag', cluster),
-      ...onlyTag(tagKeys.reclaimPolicy),
-    }),
+    ...(mayRetain(cluster)
+      ? [
+          allow('ec2:CreateTags', any('volume'), {
+            ...ofCluster('ResourceTag', cluster),
+            ...onlyTag(tagKeys.reclaimPolicy),
+          }),
+        ]
+      : []),
     allow(
       ['ec2:AttachVolume', 'ec2:DetachVolume'],
       [any('volume'), any('instance')],

@@ -34,7 +34,7 @@ export const backupSettings = {
       .refine((seconds) => seconds === 0 || seconds >= 60, 'must be at least 1m, or none')
       .optional(),
     description:
-      'Backup interval, such as 6h, or 1d for midnight UTC. `none` ends scheduled backups. Requires `backup-to`. Default: `1d`, but the action `backup` starts no schedule unasked.',
+      'Backup interval, such as 6h, or 1d for midnight UTC. `none` ends scheduled backups. Requires `backup-to`. Default: `1d`, but `backup` starts no schedule unasked.',
     onChange: 'applied',
     unset: 'its-default',
     inRestore: keepsBackingUp,

@@ -39,11 +39,15 @@ export async function renewBackups(context: ResolvedContext): Promise<void> {
   }
 }
 
+/** Whether a server took scheduled backups at the start of the run. */
+const hasSchedule = ({ applied }: ResolvedContext['changes']) =>
+  applied.some(({ backupKeep }) => backupKeep !== null)
+
 /** After `backup-to: none`. The backups that were taken stay. */
 async function endBackups(context: ResolvedContext): Promise<void> {
   const { aws, changes, log, runner, spec } = context
   const hadDestination = parseSettings(changes.stored ?? '{}')['backup-to'] !== undefined
-  if (!hadDestination && changes.applied.every(({ backupKeep }) => backupKeep === null)) return
+  if (!hadDestination && !hasSchedule(changes)) return
   const running = (await context.nodes()).servers.filter(({ state }) => state === 'running')
   answersOf(await runner.run(removeBackupProgram(), running))
   const name = names.provenSchedule(spec.clusterName)
@@ -55,7 +59,8 @@ async function endBackups(context: ResolvedContext): Promise<void> {
 /** Gives the servers' backups the settings that this run has stored, and its protection. A failure is only a warning. */
 export async function updateBackups(context: ResolvedContext): Promise<void> {
   const { aws, changes, log, signal, spec } = context
-  if (!spec.backupTo || changes.progress !== 'started' || signal.aborted) return
+  // Without a schedule, each `backup` brings the settings along.
+  if (!spec.backupTo || !hasSchedule(changes) || signal.aborted) return
   try {
     const stored = await readSettings(aws.ssm, spec.clusterName)
     const isProtected = (changes.expiresAt ?? changes.view.expiresAt) === NEVER

@@ -44,12 +44,12 @@ test('backup-to: none ends the schedule and keeps the backups, and a new destina
 test('scheduled backups have what upgrade and scale have changed, and their restore keeps the schedule', async () => {
   const played = await running(`${BACKED_UP} --backup-every 6h`)
   await played.ok(`upgrade shop --rke2-config 'debug: true' ${QUICK}`)
-  await played.ok('scale shop --agents 0 --confirm shop')
+  await played.ok('scale shop --agents 2')
   await played.backUpOnSchedule(1)
   await played.ok('down shop')
   await played.ok(REPLACE)
   expect(debugOnServer(played)).toBe(true)
-  expect(played.names()).toEqual(['shop-server-1'])
+  expect(played.names()).toHaveLength(3)
   expect(scheduleOf(played)).toBe(DAY / 4)
 })
 
