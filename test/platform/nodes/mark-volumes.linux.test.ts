@@ -29,7 +29,8 @@ test('a server notes the policies of its own cluster’s volumes in EC2, and cle
     volume('c', 'Delete'),
     volume('e', 'Delete'),
   ]
-  const keys = { AccessKeyId: accessKeyId, SecretAccessKey: secretAccessKey, Token: '' }
+  world.userKey.sessionToken = 'token'
+  const keys = { AccessKeyId: accessKeyId, SecretAccessKey: secretAccessKey, Token: 'token' }
   // These stand in for the instance's metadata and for the API.
   const standIns = `sys.modules['lib.signing'].caller = lambda: ('${world.region}', None, ${JSON.stringify(keys)})
 sys.modules['lib.pages'].each = lambda *_: ${JSON.stringify(listed)}
