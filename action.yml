@@ -12,14 +12,35 @@ inputs:
   cluster-name:
     description: Name of the cluster. Without it, the root action and provision-nodes create a temporary cluster, which the job’s later steps use.
     required: false
+  config:
+    description: Settings as YAML or a file path, with input names as keys. Inputs override these settings.
+    required: false
+  servers:
+    description: "Number of servers (control plane and etcd): 1, 3, 5 or 7. Default: 3, or 1 with `topology: edge`."
+    required: false
+  agents:
+    description: "Number of agents (workers), 0 to 1000. Default: 3, or 2 with `topology: edge`."
+    required: false
+  images:
+    description: "Container images to load into every node: names in Docker or Podman (shop:pr), or archives (app.tar)."
+    required: false
+  teardown:
+    description: "When to delete the cluster at the end of the job: `always`, `never` or `on-failure`. Timeouts and cancellations count as failures, but continue-on-error steps don’t. `on-failure` never deletes a cluster that worked before this run. Default: `always` without `cluster-name`, otherwise `never`."
+    required: false
+  ttl:
+    description: "Lifetime of the cluster from now, which a new named cluster on EC2 needs unless you set `protect`. When it ends, EC2 machines shut down, and a sweep deletes the cluster and its data, also from your own machines. A cluster gets 4h if it has no name, a name that starts with `pr-`, `teardown: always` or `isolate`. Your own machines never expire without `ttl`, or with `none`. A running cluster keeps a later expiry, unless you set `confirm`."
+    required: false
+  logs-of:
+    description: Namespaces whose pod logs are printed after a failure, or saved by logs and diagnose. "*", in quotes, means all. Anyone who can see the run can read the logs, and only obvious secrets are masked.
+    required: false
+  rke2-version:
+    description: "RKE2 version: `stable`, `latest`, a minor version (v1.35), or an exact one (v1.35.4+rke2r1). v1.35.4 means v1.35.4+rke2r1. An existing cluster must already run a minor or exact version. Default: the version of the existing cluster, otherwise the latest patch of v1.37."
+    required: false
   cluster-owner:
     description: Repository that owns the cluster, such as `acme/shop`. Workflows of any other repository need this to use the cluster. It also applies to the job’s later steps.
     required: false
   aws-region:
     description: "AWS region. Default: AWS_REGION."
-    required: false
-  config:
-    description: Settings as YAML or a file path, with input names as keys. Inputs override these settings.
     required: false
   from:
     description: Name of a saved cluster to copy into a new VPC, with its settings, applications and data. All copies share the original’s certificate authorities, token and Secrets.
@@ -45,12 +66,6 @@ inputs:
   tailscale-server:
     description: URL of your own Tailscale control server, such as Headscale.
     required: false
-  servers:
-    description: "Number of servers (control plane and etcd): 1, 3, 5 or 7. Default: 3, or 1 with `topology: edge`."
-    required: false
-  agents:
-    description: "Number of agents (workers), 0 to 1000. Default: 3, or 2 with `topology: edge`."
-    required: false
   server-instance-type:
     description: "Instance types for servers, in order of preference. Servers need 8 GiB of memory. Default: t3.large."
     required: false
@@ -75,26 +90,14 @@ inputs:
   baked-image:
     description: "Use an AMI from bake-image, if one matches `image`, the architecture and the RKE2 version. Ignored if `image` is an AMI id. Default: true."
     required: false
-  images:
-    description: "Container images to load into every node: names in Docker or Podman (shop:pr), or archives (app.tar)."
-    required: false
   images-bucket:
     description: "Your own bucket for transferring images: s3://BUCKET/FOLDER. Default: one that is deleted with the cluster."
-    required: false
-  teardown:
-    description: "When to delete the cluster at the end of the job: `always`, `never` or `on-failure`. Timeouts and cancellations count as failures, but continue-on-error steps don’t. `on-failure` never deletes a cluster that worked before this run. Default: `always` without `cluster-name`, otherwise `never`."
-    required: false
-  ttl:
-    description: "Lifetime of the cluster from now. Then EC2 machines shut down, and a sweep deletes the cluster and its data, also from your own machines. A new cluster on EC2 needs `ttl` or `protect`, unless it has no name, a name with `pr-`, `teardown: always` or `isolate`: those get 4h. Your own machines never expire without `ttl`, or with `none`. A running cluster keeps a later expiry, unless you set `confirm`."
     required: false
   protect:
     description: "Protect the cluster and its disks from expiry and deletion, until a run sets `false`, which on EC2 needs a `ttl`. Requires `cluster-name`. A pull request’s cluster still has an age limit. Default: unchanged. A restore that replaces a protected cluster is protected too."
     required: false
   hold-on-failure:
     description: If the step fails, keep the cluster at least this long for debugging. With `teardown`, this also applies if a later step fails. It doesn’t apply to a cancelled job.
-    required: false
-  logs-of:
-    description: Namespaces whose pod logs are printed after a failure, or saved by logs and diagnose. "*", in quotes, means all. Anyone who can see the run can read the logs, and only obvious secrets are masked.
     required: false
   on-busy:
     description: "Whether to `fail` or `wait` (up to `timeout`) if another run is using the cluster. Default: fail."
@@ -186,9 +189,6 @@ inputs:
   metadata-hop-limit:
     description: "Hop limit of the instance metadata service. At 1, only host-network pods can get a node’s AWS credentials. Above 1, any pod can, and a server’s credentials give admin access to the cluster. Default: 1."
     required: false
-  rke2-version:
-    description: "RKE2 version: `stable`, `latest`, a minor version (v1.35), or an exact one (v1.35.4+rke2r1). v1.35.4 means v1.35.4+rke2r1. An existing cluster must already run a minor or exact version. Default: the version of the existing cluster, otherwise the latest patch of v1.37."
-    required: false
   channel-url:
     description: "URL of RKE2’s release channels. Default: https://update.rke2.io/v1-release/channels."
     required: false
@@ -250,7 +250,7 @@ inputs:
     description: "Where to store backups: s3://BUCKET/FOLDER. Each cluster gets a subfolder. The cluster remembers it, until you set `none`."
     required: false
   backup-every:
-    description: "Backup interval, such as 6h, or 1d for midnight UTC. `none` ends scheduled backups. Requires `backup-to`. Default: `1d`, but the action `backup` starts no schedule unasked."
+    description: "Backup interval, such as 6h, or 1d for midnight UTC. `none` ends scheduled backups. Requires `backup-to`. Default: `1d`, but `backup` starts no schedule unasked."
     required: false
   backup-keep:
     description: "Number of backups to keep in S3. Older ones are deleted once a new backup is verified. Default: 14."

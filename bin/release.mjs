@@ -39,6 +39,8 @@ function readVersion(args) {
   )
 }
 
+const today = () => new Date().toISOString().slice(0, 10)
+
 /** The files that this version changes, with their new text. */
 function changesFor(version) {
   const [manifest, lock] = ['package.json', 'package-lock.json'].map((file) => JSON.parse(read(file)))
@@ -49,7 +51,10 @@ function changesFor(version) {
     // A pre-release doesn't create v1, and its changes stay unreleased.
     ...(!version.includes('-') && {
       'README.md': read('README.md').replace(NO_RELEASE_NOTE, ''),
-      'CHANGELOG.md': read('CHANGELOG.md').replace(/^## Unreleased$/m, `## ${version}`),
+      'CHANGELOG.md': read('CHANGELOG.md').replace(
+        /^## Unreleased$/m,
+        `## ${version}\n\n${today()}, tag \`v${version}\`.`,
+      ),
     }),
   }).filter(([file, text]) => text !== read(file))
 }

@@ -27,7 +27,7 @@ inputs:
     description: "Where to store backups: s3://BUCKET/FOLDER. Each cluster gets a subfolder. The cluster remembers it, until you set `none`."
     required: false
   backup-every:
-    description: "Backup interval, such as 6h, or 1d for midnight UTC. `none` ends scheduled backups. Requires `backup-to`. Default: `1d`, but the action `backup` starts no schedule unasked."
+    description: "Backup interval, such as 6h, or 1d for midnight UTC. `none` ends scheduled backups. Requires `backup-to`. Default: `1d`, but `backup` starts no schedule unasked."
     required: false
   backup-keep:
     description: "Number of backups to keep in S3. Older ones are deleted once a new backup is verified. Default: 14."

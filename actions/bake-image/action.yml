@@ -6,6 +6,9 @@ branding:
   icon: package
   color: blue
 inputs:
+  rke2-version:
+    description: "RKE2 version: `stable`, `latest`, a minor version (v1.35), or an exact one (v1.35.4+rke2r1). v1.35.4 means v1.35.4+rke2r1. An existing cluster must already run a minor or exact version. Default: the version of the existing cluster, otherwise the latest patch of v1.37."
+    required: false
   aws-region:
     description: "AWS region. Default: AWS_REGION."
     required: false
@@ -55,9 +58,6 @@ inputs:
     required: false
   kms-key:
     description: "ARN of the KMS key for the cluster’s tokens, kubeconfig and settings. Default: the key from `rke2-action setup`, otherwise aws/ssm, which the whole account can use."
-    required: false
-  rke2-version:
-    description: "RKE2 version: `stable`, `latest`, a minor version (v1.35), or an exact one (v1.35.4+rke2r1). v1.35.4 means v1.35.4+rke2r1. An existing cluster must already run a minor or exact version. Default: the version of the existing cluster, otherwise the latest patch of v1.37."
     required: false
   channel-url:
     description: "URL of RKE2’s release channels. Default: https://update.rke2.io/v1-release/channels."

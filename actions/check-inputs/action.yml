@@ -6,6 +6,21 @@ branding:
   icon: check-square
   color: blue
 inputs:
+  cloud:
+    description: The workflow’s input of this name.
+    required: false
+  config:
+    description: The workflow’s input of this name.
+    required: false
+  servers:
+    description: The workflow’s input of this name.
+    required: false
+  teardown:
+    description: The workflow’s input of this name.
+    required: false
+  ttl:
+    description: The workflow’s input of this name.
+    required: false
   checks:
     description: "Checks to run: `all`, or any of machines, etcd, api, balancer, ingress, leases, nodes, zones, cilium, components, pods, connectivity, ports, encryption, hubble, mesh, certificates, clock, disk, snapshots, secrets, policies, conformance, cis, connectivity-test. `!name` excludes a check."
     required: false
@@ -38,22 +53,7 @@ inputs:
   victim:
     description: "The node that drills power off: its name, or a pod on it as NAMESPACE/NAME. Default: the drill chooses one, and with `probe` goes on to each that holds a stateful pod."
     required: false
-  cloud:
-    description: The workflow’s input of this name.
-    required: false
   speed:
-    description: The workflow’s input of this name.
-    required: false
-  servers:
-    description: The workflow’s input of this name.
-    required: false
-  teardown:
-    description: The workflow’s input of this name.
-    required: false
-  ttl:
-    description: The workflow’s input of this name.
-    required: false
-  config:
     description: The workflow’s input of this name.
     required: false
   run:

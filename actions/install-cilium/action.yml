@@ -9,12 +9,6 @@ inputs:
   cluster-name:
     description: Name of the cluster. Without it, the root action and provision-nodes create a temporary cluster, which the job’s later steps use.
     required: false
-  cluster-owner:
-    description: Repository that owns the cluster, such as `acme/shop`. Workflows of any other repository need this to use the cluster. It also applies to the job’s later steps.
-    required: false
-  aws-region:
-    description: "AWS region. Default: AWS_REGION."
-    required: false
   config:
     description: Settings as YAML or a file path, with input names as keys. Inputs override these settings.
     required: false
@@ -23,6 +17,12 @@ inputs:
     required: false
   agents:
     description: "Number of agents (workers), 0 to 1000. Default: 3, or 2 with `topology: edge`."
+    required: false
+  cluster-owner:
+    description: Repository that owns the cluster, such as `acme/shop`. Workflows of any other repository need this to use the cluster. It also applies to the job’s later steps.
+    required: false
+  aws-region:
+    description: "AWS region. Default: AWS_REGION."
     required: false
   hold-on-failure:
     description: If the step fails, keep the cluster at least this long for debugging. With `teardown`, this also applies if a later step fails. It doesn’t apply to a cancelled job.

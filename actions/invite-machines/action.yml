@@ -9,14 +9,23 @@ inputs:
   cluster-name:
     description: Name of the cluster. Without it, the root action and provision-nodes create a temporary cluster, which the job’s later steps use.
     required: false
+  config:
+    description: Settings as YAML or a file path, with input names as keys. Inputs override these settings.
+    required: false
+  servers:
+    description: "Number of servers (control plane and etcd): 1, 3, 5 or 7. Default: 3, or 1 with `topology: edge`."
+    required: false
+  agents:
+    description: "Number of agents (workers), 0 to 1000. Default: 3, or 2 with `topology: edge`."
+    required: false
+  ttl:
+    description: "Lifetime of the cluster from now, which a new named cluster on EC2 needs unless you set `protect`. When it ends, EC2 machines shut down, and a sweep deletes the cluster and its data, also from your own machines. A cluster gets 4h if it has no name, a name that starts with `pr-`, `teardown: always` or `isolate`. Your own machines never expire without `ttl`, or with `none`. A running cluster keeps a later expiry, unless you set `confirm`."
+    required: false
   cluster-owner:
     description: Repository that owns the cluster, such as `acme/shop`. Workflows of any other repository need this to use the cluster. It also applies to the job’s later steps.
     required: false
   aws-region:
     description: "AWS region. Default: AWS_REGION."
-    required: false
-  config:
-    description: Settings as YAML or a file path, with input names as keys. Inputs override these settings.
     required: false
   topology:
     description: "Preset for `machines`, `balancer`, `mesh` and `network`. `cloud`: EC2 behind a network load balancer. `datacenter`: your own machines behind nginx. `edge`: your own machines, connected by Tailscale. Default: cloud."
@@ -29,15 +38,6 @@ inputs:
     required: false
   tailscale-key:
     description: Name of the SSM parameter with a reusable, tagged Tailscale auth key. Not needed for machines already in your tailnet. See docs/own-machines.md.
-    required: false
-  servers:
-    description: "Number of servers (control plane and etcd): 1, 3, 5 or 7. Default: 3, or 1 with `topology: edge`."
-    required: false
-  agents:
-    description: "Number of agents (workers), 0 to 1000. Default: 3, or 2 with `topology: edge`."
-    required: false
-  ttl:
-    description: "Lifetime of the cluster from now. Then EC2 machines shut down, and a sweep deletes the cluster and its data, also from your own machines. A new cluster on EC2 needs `ttl` or `protect`, unless it has no name, a name with `pr-`, `teardown: always` or `isolate`: those get 4h. Your own machines never expire without `ttl`, or with `none`. A running cluster keeps a later expiry, unless you set `confirm`."
     required: false
   hold-on-failure:
     description: If the step fails, keep the cluster at least this long for debugging. With `teardown`, this also applies if a later step fails. It doesn’t apply to a cancelled job.

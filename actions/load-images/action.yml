@@ -9,15 +9,15 @@ inputs:
   cluster-name:
     description: Name of the cluster. Without it, the root action and provision-nodes create a temporary cluster, which the job’s later steps use.
     required: false
+  images:
+    description: "Container images to load into every node: names in Docker or Podman (shop:pr), or archives (app.tar)."
+    required: true
   cluster-owner:
     description: Repository that owns the cluster, such as `acme/shop`. Workflows of any other repository need this to use the cluster. It also applies to the job’s later steps.
     required: false
   aws-region:
     description: "AWS region. Default: AWS_REGION."
     required: false
-  images:
-    description: "Container images to load into every node: names in Docker or Podman (shop:pr), or archives (app.tar)."
-    required: true
   images-bucket:
     description: "Your own bucket for transferring images: s3://BUCKET/FOLDER. Default: one that is deleted with the cluster."
     required: false

@@ -12,14 +12,32 @@ inputs:
   cluster-name:
     description: Name of the cluster. Without it, the root action and provision-nodes create a temporary cluster, which the job’s later steps use.
     required: false
+  config:
+    description: Settings as YAML or a file path, with input names as keys. Inputs override these settings.
+    required: false
+  servers:
+    description: "Number of servers (control plane and etcd): 1, 3, 5 or 7. Default: 3, or 1 with `topology: edge`."
+    required: false
+  agents:
+    description: "Number of agents (workers), 0 to 1000. Default: 3, or 2 with `topology: edge`."
+    required: false
+  teardown:
+    description: "When to delete the cluster at the end of the job: `always`, `never`, `on-failure`, or `config` to use the value in `config`. A named cluster otherwise ignores that value, because its later phases may run in other jobs. Default: `never` with `cluster-name`, otherwise the value in `config`, or `always`."
+    required: false
+  ttl:
+    description: "Lifetime of the cluster from now, which a new named cluster on EC2 needs unless you set `protect`. When it ends, EC2 machines shut down, and a sweep deletes the cluster and its data, also from your own machines. A cluster gets 4h if it has no name, a name that starts with `pr-`, `teardown: always` or `isolate`. Your own machines never expire without `ttl`, or with `none`. A running cluster keeps a later expiry, unless you set `confirm`."
+    required: false
+  logs-of:
+    description: Namespaces whose pod logs are printed after a failure, or saved by logs and diagnose. "*", in quotes, means all. Anyone who can see the run can read the logs, and only obvious secrets are masked.
+    required: false
+  rke2-version:
+    description: "RKE2 version: `stable`, `latest`, a minor version (v1.35), or an exact one (v1.35.4+rke2r1). v1.35.4 means v1.35.4+rke2r1. An existing cluster must already run a minor or exact version. Default: the version of the existing cluster, otherwise the latest patch of v1.37."
+    required: false
   cluster-owner:
     description: Repository that owns the cluster, such as `acme/shop`. Workflows of any other repository need this to use the cluster. It also applies to the job’s later steps.
     required: false
   aws-region:
     description: "AWS region. Default: AWS_REGION."
-    required: false
-  config:
-    description: Settings as YAML or a file path, with input names as keys. Inputs override these settings.
     required: false
   topology:
     description: "Preset for `machines`, `balancer`, `mesh` and `network`. `cloud`: EC2 behind a network load balancer. `datacenter`: your own machines behind nginx. `edge`: your own machines, connected by Tailscale. Default: cloud."
@@ -41,12 +59,6 @@ inputs:
     required: false
   tailscale-server:
     description: URL of your own Tailscale control server, such as Headscale.
-    required: false
-  servers:
-    description: "Number of servers (control plane and etcd): 1, 3, 5 or 7. Default: 3, or 1 with `topology: edge`."
-    required: false
-  agents:
-    description: "Number of agents (workers), 0 to 1000. Default: 3, or 2 with `topology: edge`."
     required: false
   server-instance-type:
     description: "Instance types for servers, in order of preference. Servers need 8 GiB of memory. Default: t3.large."
@@ -72,17 +84,11 @@ inputs:
   baked-image:
     description: "Use an AMI from bake-image, if one matches `image`, the architecture and the RKE2 version. Ignored if `image` is an AMI id. Default: true."
     required: false
-  ttl:
-    description: "Lifetime of the cluster from now. Then EC2 machines shut down, and a sweep deletes the cluster and its data, also from your own machines. A new cluster on EC2 needs `ttl` or `protect`, unless it has no name, a name with `pr-`, `teardown: always` or `isolate`: those get 4h. Your own machines never expire without `ttl`, or with `none`. A running cluster keeps a later expiry, unless you set `confirm`."
-    required: false
   protect:
     description: "Protect the cluster and its disks from expiry and deletion, until a run sets `false`, which on EC2 needs a `ttl`. Requires `cluster-name`. A pull request’s cluster still has an age limit. Default: unchanged. A restore that replaces a protected cluster is protected too."
     required: false
   hold-on-failure:
     description: If the step fails, keep the cluster at least this long for debugging. With `teardown`, this also applies if a later step fails. It doesn’t apply to a cancelled job.
-    required: false
-  logs-of:
-    description: Namespaces whose pod logs are printed after a failure, or saved by logs and diagnose. "*", in quotes, means all. Anyone who can see the run can read the logs, and only obvious secrets are masked.
     required: false
   on-busy:
     description: "Whether to `fail` or `wait` (up to `timeout`) if another run is using the cluster. Default: fail."
@@ -165,9 +171,6 @@ inputs:
   metadata-hop-limit:
     description: "Hop limit of the instance metadata service. At 1, only host-network pods can get a node’s AWS credentials. Above 1, any pod can, and a server’s credentials give admin access to the cluster. Default: 1."
     required: false
-  rke2-version:
-    description: "RKE2 version: `stable`, `latest`, a minor version (v1.35), or an exact one (v1.35.4+rke2r1). v1.35.4 means v1.35.4+rke2r1. An existing cluster must already run a minor or exact version. Default: the version of the existing cluster, otherwise the latest patch of v1.37."
-    required: false
   channel-url:
     description: "URL of RKE2’s release channels. Default: https://update.rke2.io/v1-release/channels."
     required: false
@@ -191,9 +194,6 @@ inputs:
     required: false
   confirm:
     description: The cluster’s name, to confirm a `ttl` that ends a running cluster earlier than it is due to expire.
-    required: false
-  teardown:
-    description: "When to delete the cluster at the end of the job: `always`, `never`, `on-failure`, or `config` to use the value in `config`. A named cluster otherwise ignores that value, because its later phases may run in other jobs. Default: `never` with `cluster-name`, otherwise the value in `config`, or `always`."
     required: false
   job-status:
     description: Don’t set this. GitHub fills it in, so that a failed job can be explained.

@@ -9,6 +9,9 @@ inputs:
   cluster-name:
     description: Name of the cluster. Without it, the root action and provision-nodes create a temporary cluster, which the job’s later steps use.
     required: false
+  ttl:
+    description: "How long to keep the saved cluster before a sweep deletes it. If unset, it gets at least the lifetime of the save that it replaces, and with `then: delete` the time that the cluster had left. The original cluster’s `ttl` doesn’t change. Default: 7d."
+    required: false
   cluster-owner:
     description: Repository that owns the cluster, such as `acme/shop`. Workflows of any other repository need this to use the cluster. It also applies to the job’s later steps.
     required: false
@@ -30,9 +33,6 @@ inputs:
     description: Whether to `start` or `delete` the cluster after saving it. If the save fails, the cluster is started again.
     required: false
     default: start
-  ttl:
-    description: "How long to keep the saved cluster before a sweep deletes it. If unset, it gets at least the lifetime of the save that it replaces, and with `then: delete` the time that the cluster had left. The original cluster’s `ttl` doesn’t change. Default: 7d."
-    required: false
 outputs:
   saved:
     description: The id of this save, such as shop/20261121T190000Z-demo.

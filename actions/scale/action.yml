@@ -9,17 +9,17 @@ inputs:
   cluster-name:
     description: Name of the cluster. Without it, the root action and provision-nodes create a temporary cluster, which the job’s later steps use.
     required: false
-  cluster-owner:
-    description: Repository that owns the cluster, such as `acme/shop`. Workflows of any other repository need this to use the cluster. It also applies to the job’s later steps.
-    required: false
-  aws-region:
-    description: "AWS region. Default: AWS_REGION."
-    required: false
   servers:
     description: "Number of servers: 1, 3, 5 or 7. Default: the cluster’s current setting."
     required: false
   agents:
     description: "Number of agents. Default: the cluster’s current setting."
+    required: false
+  cluster-owner:
+    description: Repository that owns the cluster, such as `acme/shop`. Workflows of any other repository need this to use the cluster. It also applies to the job’s later steps.
+    required: false
+  aws-region:
+    description: "AWS region. Default: AWS_REGION."
     required: false
   node-groups:
     description: Groups of agents with different settings, as a YAML list. It lists all agents, and can’t be combined with `agents`. A group has `name` and `count`, and optionally `instance-type`, `architecture`, `capacity-type`, `image`, `labels`, `taints` and `node-setup`.

@@ -9,6 +9,9 @@ inputs:
   cluster-name:
     description: Name of the cluster. Without it, the root action and provision-nodes create a temporary cluster, which the job’s later steps use.
     required: false
+  rke2-version:
+    description: "Target version: stable, latest, a minor version (v1.36), or an exact one. Default: the newest version on any server, which resumes an interrupted upgrade."
+    required: false
   cluster-owner:
     description: Repository that owns the cluster, such as `acme/shop`. Workflows of any other repository need this to use the cluster. It also applies to the job’s later steps.
     required: false
@@ -50,9 +53,6 @@ inputs:
     required: false
   audit-policy:
     description: Kubernetes audit policy, as YAML or a file path.
-    required: false
-  rke2-version:
-    description: "Target version: stable, latest, a minor version (v1.36), or an exact one. Default: the newest version on any server, which resumes an interrupted upgrade."
     required: false
   run:
     description: Bash command, such as your tests, to run against the cluster during the upgrade. It runs with -e -o pipefail, and fails the step if it fails.

@@ -1,5 +1,6 @@
 import { stringify } from 'yaml'
 import * as z from 'zod'
+import { mainInputsFirst } from '../../src/entry/input-groups.ts'
 import type { ActionDefinition } from '../../src/runtime/define-action.ts'
 import { keptNames } from '../../src/settings/stored/kept-settings.ts'
 import { settings } from '../../src/settings/table/settings.ts'
@@ -52,7 +53,9 @@ const HEADER = '# Generated from src/ by `npm run bundle`. Edit the zod schema o
 /** The text of an action.yml. `entry` is the path of the entry point, relative to the action's folder. */
 export function actionYml(action: ActionDefinition, entry: string): string {
   const inputs = Object.fromEntries(
-    inputRows(action.inputs).map((row) => [row.name, toInput(row, action.inputs.shape)]),
+    inputRows(action.inputs)
+      .toSorted(mainInputsFirst)
+      .map((row) => [row.name, toInput(row, action.inputs.shape)]),
   )
   const outputs = Object.fromEntries(
     Object.entries(action.outputs).map(([name, description]) => [name, { description }]),

@@ -2,12 +2,13 @@ import { cluster } from '../../src/actions/cluster/definition.ts'
 import { loadChecks } from '../../src/actions/verify-ha/checks/all-checks.ts'
 import { commands } from '../../src/entry/cli/commands.ts'
 import { exitCodes } from '../../src/entry/cli/exit-codes.ts'
-import { inputGroups } from '../../src/entry/input-groups.ts'
+import { sentencesOf } from '../../src/entry/cli/terminal-description.ts'
+import { inputGroups, mainInputs } from '../../src/entry/input-groups.ts'
 import { loadDrills } from '../../src/features/drills/all-drills.ts'
 import { describeLocalInput } from '../../src/features/local/local-settings.ts'
 import { distinct } from '../../src/runtime/distinct.ts'
 import { table } from '../../src/runtime/markdown-table.ts'
-import { inputRows } from './action-yml.ts'
+import { type InputRow, inputRows } from './action-yml.ts'
 import { code, inputTable } from './readme-tables.ts'
 
 /** The commands of `rke2-action`, with examples. */
@@ -54,7 +55,21 @@ export function groupedInputs(): string {
     )
     .filter(([, members]) => members.length)
     .map(([title, members]) => `### ${title}\n\n${inputTable(members)}`)
-  return [...tables, `### Differences on the runner\n\n${localDifferences(grouped)}`].join('\n\n')
+  return [
+    mainInputTable(rows),
+    ...tables,
+    `### Differences on the runner\n\n${localDifferences(grouped)}`,
+  ].join('\n\n')
+}
+
+/** The main inputs in one sentence each. Each name links to the group that describes it in full. */
+function mainInputTable(rows: readonly InputRow[]): string {
+  const lines = mainInputs.map((name) => {
+    const [title = ''] = Object.entries(inputGroups).find(([, names]) => names.includes(name)) ?? []
+    const [summary = ''] = sentencesOf(rows.find((row) => row.name === name)?.description ?? '')
+    return [`[${code(name)}](#${title.toLowerCase().replaceAll(' ', '-')})`, summary]
+  })
+  return `### Start with these\n\n${table(['input', 'meaning'], lines)}`
 }
 
 /** How `cloud: local` treats these inputs. Those that it treats alike share a row. */

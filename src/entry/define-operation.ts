@@ -7,7 +7,7 @@ import type { Command, CommandCall } from './cli/commands.ts'
 // A definition imports its code only when it runs. That code, with the AWS clients, is two thirds of the program, so invalid inputs are
 // reported sooner.
 
-type Mandatory = 'name' | 'position' | 'summary' | 'examples'
+type Mandatory = 'name' | 'summary' | 'examples'
 
 /** An operation on the command line. By default it has the action's inputs as options, and runs the action with its post step. */
 export interface CommandDefinition extends Pick<Command, Mandatory>, Partial<Omit<Command, Mandatory>> {

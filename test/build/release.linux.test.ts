@@ -69,7 +69,9 @@ test('the unreleased changes get the version, unless it is a pre-release', () =>
   run('1.0.0-rc.1')
   expect(origin('show', 'v1.0.0-rc.1:CHANGELOG.md')).toMatch(/^## Unreleased\n/)
   run('1.0.0')
-  expect(origin('show', 'v1.0.0:CHANGELOG.md')).toBe('## 1.0.0\n\nNew.\n\n## 0.9.0')
+  expect(origin('show', 'v1.0.0:CHANGELOG.md')).toMatch(
+    /^## 1\.0\.0\n\n\d{4}-\d\d-\d\d, tag `v1\.0\.0`\.\n\nNew\.\n\n## 0\.9\.0$/,
+  )
 })
 
 test('the real README has that sentence, or nothing like it', () => {

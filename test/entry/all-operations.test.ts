@@ -1,5 +1,6 @@
 import { expect, test } from '@jest/globals'
 import { allActions } from '../../src/entry/all-actions.ts'
+import { commandGroups } from '../../src/entry/cli/command-groups.ts'
 import { commands } from '../../src/entry/cli/commands.ts'
 import { entries } from '../../src/settings/table/inputs.ts'
 import { filesOf } from '../repository-files.ts'
@@ -30,7 +31,7 @@ test('settings name only actions that exist', () => {
   expect(named.filter((name) => ![...ids, 'on-cluster', 'local'].includes(name))).toEqual([])
 })
 
-test('each command has its own name and position', () => {
+test('each command has its own name, and is in one group of the help', () => {
   expect(new Set(commands.map(({ name }) => name)).size).toBe(commands.length)
-  expect(new Set(commands.map(({ position }) => position)).size).toBe(commands.length)
+  expect(Object.values(commandGroups).flat()).toEqual([...commands.map(({ name }) => name), 'completion'])
 })

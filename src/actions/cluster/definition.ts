@@ -34,9 +34,8 @@ export const cluster = defineOperation({
   post: endJob,
   command: {
     name: 'up',
-    position: 10,
     summary: 'Create and verify a cluster, and optionally run a command against it.',
-    examples: ['up pr-42 --agents 2', 'up pr-42 --teardown always -- npm test'],
+    examples: ['up demo --agents 2 --ttl 4h', 'up demo --teardown always -- npm test'],
     // The exit code of the user's command replaces job-status, and the command `local` replaces cloud.
     omit: ['job-status', 'cloud'],
     // A missing name could mean the job's cluster as well as a new one.

@@ -44,9 +44,8 @@ export const teardown = defineOperation({
   run: async (given, io): Promise<unknown> => (await import('./operation.ts')).runTeardown(given, io),
   command: {
     name: 'down',
-    position: 150,
     summary: 'Delete a cluster, and check that nothing is left.',
-    examples: ['down pr-42 --dry-run', 'down pr-42'],
+    examples: ['down demo --dry-run', 'down demo'],
     word: 'cluster-name',
     run: async (call): Promise<number> => (await import('./command.ts')).downCommand(teardown, call),
     onCancel: (name): [string] => [describeUnknown(name)],

@@ -29,9 +29,8 @@ export const verifyHa = defineOperation({
   run: async (given, io): Promise<unknown> => (await import('./operation.ts')).runVerifyHa(given, io),
   command: {
     name: 'verify',
-    position: 30,
     summary: 'Verify that a cluster is highly available, and report the evidence.',
-    examples: ['verify pr-42', 'verify pr-42 --drills lose-one-server'],
+    examples: ['verify demo', 'verify demo --drills lose-one-server'],
     word: 'cluster-name',
   },
 })

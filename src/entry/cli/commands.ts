@@ -4,6 +4,7 @@ import { allActions } from '../all-actions.ts'
 import type { CommandDefinition, OperationDefinition } from '../define-operation.ts'
 import { localCommand, setupCommand } from '../other-entry-points.ts'
 import { asOfOption, takesAsOf } from './as-of.ts'
+import { commandGroups } from './command-groups.ts'
 import type { CommandLine } from './command-line.ts'
 import { reportInputs } from './report-inputs.ts'
 
@@ -16,8 +17,6 @@ export interface CommandCall extends CommandLine {
 
 export interface Command {
   readonly name: string
-  /** Orders the commands in the help. They are ten apart, so that a new one fits between. */
-  readonly position: number
   readonly summary: string
   readonly examples: readonly string[]
   /** Its options, described like the inputs of an action. */
@@ -50,7 +49,6 @@ function toCommand(action: OperationDefinition, { omit = [], ...command }: Comma
 const WITHOUT_ACTION: readonly Command[] = [
   {
     name: 'report',
-    position: 60,
     summary: 'Show a report from verify, and convert it to HTML.',
     examples: ['report ha-report.json'],
     inputs: reportInputs,
@@ -61,7 +59,9 @@ const WITHOUT_ACTION: readonly Command[] = [
   localCommand,
 ]
 
+const ORDER = Object.values(commandGroups).flat()
+
 export const commands: readonly Command[] = [
   ...allActions.flatMap((action) => (action.command ? toCommand(action, action.command) : [])),
   ...WITHOUT_ACTION,
-].toSorted((a, b) => a.position - b.position)
+].toSorted((a, b) => ORDER.indexOf(a.name) - ORDER.indexOf(b.name))

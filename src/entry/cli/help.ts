@@ -1,6 +1,7 @@
 import { nodeNamesOf } from '../../decisions/state/nodes.ts'
 import { UserError } from '../../runtime/errors.ts'
-import { inputGroups } from '../input-groups.ts'
+import { inputGroups, mainInputs, mainInputsFirst } from '../input-groups.ts'
+import { commandGroups } from './command-groups.ts'
 import type { Command } from './commands.ts'
 import { suggestOption } from './guesses.ts'
 import { globalOptions, type Option, optionsOf } from './options.ts'
@@ -35,17 +36,22 @@ export function programHelp(commands: readonly Command[], columns: number, typed
   const about =
     'rke2-action creates a highly available RKE2 + Cilium cluster on AWS, verifies it, and deletes it.'
   const more = `${typed('COMMAND --help')} shows the common options of a command.`
+  const summaries = [
+    ...commands,
+    { name: 'completion', summary: 'Print shell completion for bash, zsh or fish.' },
+  ]
+  const width = Math.max(...summaries.map(({ name }) => name.length))
+  const groups = Object.entries(commandGroups).map(([title, names]) => {
+    const rows = summaries
+      .filter(({ name }) => names.includes(name))
+      .map(({ name, summary }) => [name.padEnd(width), summary] as const)
+    return `${title}:\n${table(rows, columns)}`
+  })
   return `${wrap(about, columns).join('\n')}
 
 Usage: ${typed('COMMAND [CLUSTER] [OPTIONS]')}
 
-${table(
-  [
-    ...commands.map(({ name, summary }) => [name, summary] as const),
-    ['completion', 'Print shell completion for bash, zsh or fish.'],
-  ],
-  columns,
-)}
+${groups.join('\n\n')}
 
 ${wrap(more, columns).join('\n')}
 `
@@ -116,10 +122,11 @@ const describeGroups = (groups: readonly Group[], columns: number): string =>
 /** The common options with their first sentence, and how to list the others. */
 function describeCommon(command: Command, options: readonly Option[], columns: number): string {
   const inExamples = command.examples.flatMap((example) => example.split(' '))
+  const isCommon = ({ name, isRequired, shortHelp }: Option) =>
+    isRequired || shortHelp || mainInputs.includes(name) || inExamples.includes(`--${name}`)
   const common = options
-    .filter(({ name }) => name !== command.word)
-    .filter(({ name, isRequired, shortHelp }) => isRequired || shortHelp || inExamples.includes(`--${name}`))
-    .toSorted((a, b) => (a.shortHelp ?? 0) - (b.shortHelp ?? 0))
+    .filter((option) => option.name !== command.word && isCommon(option))
+    .toSorted((a, b) => mainInputsFirst(a, b) || (a.shortHelp ?? 0) - (b.shortHelp ?? 0))
     .map((option) => ({ ...option, description: summaryOf(option.description) }))
   const topics = groupOptions(command, options).map(topicOf).join(', ')
   const more = `--help all lists all ${options.length} options, and --help OPTION explains one. --help GROUP lists a group: ${topics}.`

@@ -27,9 +27,8 @@ export const kubeconfig = defineOperation({
     (await import('../../operations/api-access.ts')).closeApiAccess(io, jobStatus),
   command: {
     name: 'kubeconfig',
-    position: 70,
     summary: 'Connect to a cluster’s API, for one command or until Ctrl-C.',
-    examples: ['kubeconfig pr-42 -- kubectl get nodes', 'kubeconfig pr-42'],
+    examples: ['kubeconfig demo -- kubectl get nodes', 'kubeconfig demo'],
     word: 'cluster-name',
     takesCommand: true,
     run: async (call): Promise<number> => (await import('./command.ts')).kubeconfigCommand(kubeconfig, call),

@@ -26,7 +26,6 @@ export const backup = defineOperation({
   post: endJob,
   command: {
     name: 'backup',
-    position: 50,
     summary: 'Back up a cluster to S3, now and on a schedule. Restore with up --restore-from.',
     examples: ['backup prod --backup-to s3://acme-backups', 'backup prod --backup-every 6h'],
     word: 'cluster-name',

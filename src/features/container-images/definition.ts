@@ -21,9 +21,8 @@ export const loadImages = defineOperation({
   post: endJob,
   command: {
     name: 'load',
-    position: 20,
     summary: 'Load container images from Docker, Podman or archives into every node.',
-    examples: ['load pr-42 shop:pr app.tar'],
+    examples: ['load demo shop:pr app.tar'],
     word: 'cluster-name',
     moreWords: 'images',
   },

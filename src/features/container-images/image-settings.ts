@@ -17,7 +17,6 @@ export const containerImageSettings = {
     onChange: 'not-kept',
     inCopy: 'same',
     actions: ['load-images', 'local'],
-    shortHelp: 4,
     steps: ['install-cilium'],
   },
   'images-bucket': {

@@ -25,9 +25,8 @@ export const nodeLogs = defineOperation({
   run: async (given, io): Promise<unknown> => (await import('./logs.ts')).runNodeLogs(given, io),
   command: {
     name: 'logs',
-    position: 120,
     summary: 'Fetch every node’s logs and state.',
-    examples: ['logs pr-42'],
+    examples: ['logs demo'],
     omit: ['cloud'],
     word: 'cluster-name',
     needsKeptCluster: true,

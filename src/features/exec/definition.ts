@@ -47,9 +47,8 @@ export const exec = defineOperation({
   run: async (given, io): Promise<unknown> => (await import('./run-exec.ts')).runExec(given, io),
   command: {
     name: 'exec',
-    position: 80,
     summary: 'Run a command as root on nodes.',
-    examples: ['exec pr-42 --on agents -- df -h', 'exec pr-42 --on server-1 -- crictl ps'],
+    examples: ['exec demo --on agents -- df -h', 'exec demo --on server-1 -- crictl ps'],
     inputs: execInputs,
     word: 'cluster-name',
     takesCommand: true,

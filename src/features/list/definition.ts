@@ -30,7 +30,6 @@ export const list = defineOperation({
   run: async (given, io): Promise<unknown> => (await import('./list.ts')).runList(given, io),
   command: {
     name: 'list',
-    position: 110,
     summary: 'List a region’s clusters with their expiry and cost so far, or the backups in S3.',
     examples: ['list s3://acme-backups', 'list'],
     word: 'backups',

@@ -3,7 +3,6 @@ import { localInputs } from './local-inputs.ts'
 
 export const localCommand: Command = {
   name: 'local',
-  position: 200,
   summary: 'Create, verify and delete a cluster on this machine, without AWS.',
   examples: ['local', 'local --keep --rke2'],
   inputs: localInputs,

@@ -50,9 +50,8 @@ export const bakeImage = defineOperation({
   post: endJob,
   command: {
     name: 'bake-image',
-    position: 170,
     summary: 'Build a machine image with RKE2, so that new clusters start faster.',
-    examples: ['bake-image --rke2-version v1.35'],
+    examples: ['bake-image'],
     onCancel: () => [
       'Deleting the temporary machine. Press Ctrl-C again to leave it for the next sweep.',
       'The temporary machine stays, and costs money, until you run rke2-action sweep.',

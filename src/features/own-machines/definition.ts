@@ -16,7 +16,6 @@ export const inviteMachines = defineOperation({
   post: endJob,
   command: {
     name: 'invite',
-    position: 140,
     summary: 'Print the commands that join your own machines to a cluster.',
     examples: ['invite berlin --topology edge'],
     word: 'cluster-name',

@@ -21,9 +21,8 @@ export const plan = defineOperation({
   run: async (given, io): Promise<unknown> => (await import('./plan.ts')).runPlan(given, io),
   command: {
     name: 'plan',
-    position: 130,
     summary: 'Show what up would create, and what it would cost.',
-    examples: ['plan pr-42 --servers 5'],
+    examples: ['plan demo --servers 5 --ttl 4h'],
     word: 'cluster-name',
   },
 })

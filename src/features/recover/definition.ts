@@ -29,9 +29,8 @@ export const recover = defineOperation({
   post: endJob,
   command: {
     name: 'recover',
-    position: 100,
     summary: 'Recover from the loss of most servers. Shows what would be lost, and asks first.',
-    examples: ['recover pr-42 --confirm pr-42', 'recover pr-42'],
+    examples: ['recover demo --confirm demo', 'recover demo'],
     word: 'cluster-name',
     run: async (call): Promise<number> => (await import('./command.ts')).recoverCommand(recover, call),
   },

@@ -41,7 +41,6 @@ export const save = defineOperation({
   post: async (io, step): Promise<void> => (await import('./save.ts')).endSave(io, step),
   command: {
     name: 'save',
-    position: 180,
     summary: 'Save a cluster with its applications and data. Copy it with up --from.',
     examples: ['save demo --as shop', 'save demo --as shop --then delete'],
     word: 'cluster-name',

@@ -50,9 +50,8 @@ export const scale = defineOperation({
   post: endJob,
   command: {
     name: 'scale',
-    position: 90,
     summary: 'Add or remove servers and agents. Nodes are drained before removal.',
-    examples: ['scale pr-42 --agents 2 --dry-run', 'scale pr-42 --servers 5 --agents 2'],
+    examples: ['scale demo --agents 2 --dry-run', 'scale demo --servers 5 --agents 2'],
     word: 'cluster-name',
     onCancel: () => [RESUME, `A node may be partly removed. ${RESUME}`],
   },

@@ -3,7 +3,6 @@ import { setupInputs } from './setup-inputs.ts'
 
 export const setupCommand: Command = {
   name: 'setup',
-  position: 190,
   summary: 'Write a CloudFormation template with a repository’s AWS roles.',
   examples: ['setup acme/shop', 'setup acme/shop --branch master'],
   inputs: setupInputs,

@@ -32,7 +32,6 @@ export const sweep = defineOperation({
   run: async (given, io): Promise<unknown> => (await import('./sweep.ts')).runSweep(given, io),
   command: {
     name: 'sweep',
-    position: 160,
     summary: 'Delete a region’s expired clusters.',
     examples: ['sweep --dry-run'],
   },

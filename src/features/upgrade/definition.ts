@@ -55,11 +55,10 @@ export const upgrade = defineOperation({
   post: endJob,
   command: {
     name: 'upgrade',
-    position: 40,
     summary: 'Upgrade RKE2 one node at a time, optionally while your tests run.',
     examples: [
-      'upgrade pr-42 --rke2-version v1.36 --dry-run',
-      'upgrade pr-42 --rke2-version v1.36 -- npm test',
+      'upgrade demo --rke2-version latest --dry-run',
+      'upgrade demo --rke2-version latest -- npm test',
     ],
     // The user's command stands after `--`.
     omit: ['run'],

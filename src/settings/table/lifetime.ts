@@ -12,12 +12,11 @@ export const lifetimeSettings = {
     onChange: 'not-kept',
     inCopy: 'free',
     actions: [],
-    shortHelp: 8,
   },
   ttl: {
     schema: duration.optional(),
     description:
-      'Lifetime of the cluster from now. Then EC2 machines shut down, and a sweep deletes the cluster and its data, also from your own machines. A new cluster on EC2 needs `ttl` or `protect`, unless it has no name, a name with `pr-`, `teardown: always` or `isolate`: those get 4h. Your own machines never expire without `ttl`, or with `none`. A running cluster keeps a later expiry, unless you set `confirm`.',
+      'Lifetime of the cluster from now, which a new named cluster on EC2 needs unless you set `protect`. When it ends, EC2 machines shut down, and a sweep deletes the cluster and its data, also from your own machines. A cluster gets 4h if it has no name, a name that starts with `pr-`, `teardown: always` or `isolate`. Your own machines never expire without `ttl`, or with `none`. A running cluster keeps a later expiry, unless you set `confirm`.',
     onChange: 'applied',
     unset: 'none',
     inRestore: (restore, ttl) =>
@@ -28,7 +27,6 @@ export const lifetimeSettings = {
       Number(ttl) > BACKSTOP_SECONDS,
     inCopy: 'own',
     actions: ['invite-machines', 'provision-nodes'],
-    shortHelp: 7,
     stored: { mayBeUnknown: true },
   },
   protect: {

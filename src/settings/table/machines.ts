@@ -68,7 +68,6 @@ export const machineSettings = {
     onChange: 'not-kept',
     inCopy: 'same',
     actions: [...PHASES, 'verify-ha', 'local'],
-    shortHelp: 6,
   },
   from: {
     schema: clusterName.optional(),
@@ -177,7 +176,6 @@ export const machineSettings = {
       'scale',
       'local',
     ],
-    shortHelp: 1,
   },
   agents: {
     schema: count(0, 1000, 'agents').optional(),
@@ -187,7 +185,6 @@ export const machineSettings = {
     inRestore: UNLESS_ISOLATED,
     inCopy: 'same',
     actions: ['invite-machines', 'provision-nodes', ...SERVER_PHASES, 'install-cilium', 'scale', 'local'],
-    shortHelp: 2,
   },
   'server-instance-type': {
     schema: instanceTypes.prefault('t3.large'),

@@ -39,7 +39,6 @@ export const rke2Settings = {
     onChange: 'not-kept',
     inCopy: 'same',
     actions: ['provision-nodes', 'bake-image', 'local'],
-    shortHelp: 3,
   },
   'channel-url': {
     schema: httpUrl.prefault('https://update.rke2.io/v1-release/channels'),
