@@ -57,7 +57,7 @@ export const trafficInputs = {
   'max-failed-probes': count(0, 1_000_000, 'requests')
     .optional()
     .describe(
-      `How many \`probe\` requests may fail in each loss of a drill, or in an upgrade or scale. Default: any number, but not for more than ${NOTICE_MS / 1000 + PARTIAL_OUTAGE_SECONDS}s on end.`,
+      `How many \`probe\` requests may fail in each loss of a drill, or in an upgrade or scale. Default: any number, but not for more than ${NOTICE_MS / 1000 + PARTIAL_OUTAGE_SECONDS}s continuously.`,
     ),
 }
 

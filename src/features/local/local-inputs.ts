@@ -35,6 +35,12 @@ export const localInputs = {
       'Give machines and pods DNS and internet access, through temporary firewall rules on this machine. Requires sudo. Default: true with --keep and --rke2.',
     ),
   ...localClusterInputs,
+  servers: localClusterInputs.servers.describe(
+    'Number of servers: 1, 3, 5 or 7. Default: 3, or 1 with --topology edge, or with both --keep and --rke2.',
+  ),
+  agents: localClusterInputs.agents.describe(
+    'Number of agents. Default: 3, or 2 with --topology edge, or 0 with both --keep and --rke2.',
+  ),
   ...localCloud.inputs.shape,
   rke2: localCloud.inputs.shape.rke2.meta({
     bare: DEFAULT_MINOR,
