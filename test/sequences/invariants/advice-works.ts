@@ -54,6 +54,7 @@ export const adviceWorks: Invariant = function* (turn) {
 
 // `--ttl 4h` and `--isolate=false` on the command line, and `ttl: 4h` in a workflow.
 const SETTING = /(?:\b(?:[Ss]et|such as|with|add|size:)) (?:--([\w-]+)[ =]|([\w-]+): )([\w/:-]*\w)/
+const ROOT_ACTION = /[Rr]un the root action with ([\w-]+: \w+(?: and [\w-]+: \w+)*)[.,]/
 
 /** The line that a refusal advises: a whole command, or else the refused one with the setting that it names. Undefined if the user has to choose. */
 export function adviceOfRefusal({ line, result }: Turn): string | undefined {
@@ -61,6 +62,11 @@ export function adviceOfRefusal({ line, result }: Turn): string | undefined {
   if (result.exitCode !== 1 || result.interruptedAt || result.calls.some(changesCluster)) return undefined
   const [command] = adviceIn(hint).filter((one) => !one.startsWith('down '))
   if (command) return command
+  const [, inputs] = ROOT_ACTION.exec(hint) ?? []
+  if (inputs && line.command !== 'cluster') {
+    const options = Object.fromEntries(inputs.split(' and ').map((one) => one.split(': ')))
+    return lineOf({ ...line, command: 'cluster', options })
+  }
   const [, option, input, value] = SETTING.exec(hint) ?? []
   if (!value || /[A-Z]{3}/.test(value)) return undefined
   return lineOf({ ...line, options: { ...line.options, [option ?? input]: value } })

@@ -79,9 +79,9 @@ function mayDeleteSaved(turn: Turn, resource: Resource): boolean {
 
 /** An invitation is older than its cluster, and goes when the machines have expired. */
 function hasExpired({ before, after }: Turn, { kind, cluster, expiresAt }: Resource): boolean {
-  const machines = before.machines.filter((one) => one.cluster === cluster)
-  const withMachines =
-    machines.length > 0 && machines.every(({ endsAt }) => (endsAt ?? Number.NaN) <= after.now)
+  // They have an expiry even if the run was refused before it made them nodes.
+  const machines = before.resources.filter((one) => one.cluster === cluster && one.kind === 'hybrid-node')
+  const withMachines = machines.length > 0 && machines.every((one) => one.expiresAt <= after.now)
   return expiresAt <= after.now || (kind === 'activation' && withMachines)
 }
 
