@@ -325,7 +325,7 @@ inputs:
     description: Limit for the p99 latency of `probe`.
     required: false
   max-failed-probes:
-    description: "How many `probe` requests may fail in each loss of a drill, or in an upgrade or scale. Default: any number, but not for more than 120s on end."
+    description: "How many `probe` requests may fail in each loss of a drill, or in an upgrade or scale. Default: any number, but not for more than 120s continuously."
     required: false
   report-path:
     description: "Path of the JSON report. Default: ha-report.json in RUNNER_TEMP."

@@ -62,7 +62,7 @@ inputs:
     description: Limit for the p99 latency of `probe`.
     required: false
   max-failed-probes:
-    description: "How many `probe` requests may fail in each loss of a drill, or in an upgrade or scale. Default: any number, but not for more than 120s on end."
+    description: "How many `probe` requests may fail in each loss of a drill, or in an upgrade or scale. Default: any number, but not for more than 120s continuously."
     required: false
   max-failed-writes:
     description: "Share of API writes that may fail, such as 0.5%. Default: 1%, but at least 100 writes; no limit with a single server or without a load balancer."
