@@ -36,7 +36,7 @@ export function withApplied(settingsText: string, record: AppliedRecord): string
 /** Short, because the stored settings travel to the servers in a command. */
 export const shortId = ({ instanceId }: Pick<ClusterNode, 'instanceId'>): string => instanceId.slice(-8)
 
-export const hashValue = (value: unknown): string =>
+const hashValue = (value: unknown): string =>
   createHash('sha256')
     .update(JSON.stringify([value]))
     .digest('hex')
