@@ -29,7 +29,7 @@ async function figuresOfUp({ measureUp }, source) {
     seconds.push((await measureUp(source, 1, latencyMs)).secondsAfterHealthy)
   }
   return [
-    { name: 'up of 3 + 3', unit: 'calls', values: calls, target: 307 },
+    { name: 'up of 3 + 3', unit: 'calls', values: calls, target: 335 },
     {
       name: 'up of 3 + 1, after the load balancer is healthy',
       unit: 'simulated s',

@@ -11,8 +11,8 @@ const AGENTS = [10, 100, 1000]
 const PODS = '10.32.0.0/13'
 // Run Command's limit for targets per call.
 const BATCH = 50
-// The commands for each further batch: ready, install, join, status, wait, label, and three for connectivity.
-const MOST_COMMANDS_A_BATCH = 10
+// The commands for each further batch: the keys, ready, the download from a mirror, install, join, status, wait, label, and three for connectivity.
+const MOST_COMMANDS_A_BATCH = 11
 
 // 250 MB in MiB, since the user's own programs share the memory of a hosted runner.
 const MOST_MEMORY = 238

@@ -23,7 +23,7 @@ inputs:
     description: Repository that owns the cluster, such as `acme/shop`. Workflows of any other repository need this to use the cluster. It also applies to the job’s later steps.
     required: false
   run:
-    description: "The script, at most 16 KiB. Without a #! line, it runs in `bash -e -o pipefail`. Don’t include or print secrets, because Systems Manager keeps scripts and output for 30 days."
+    description: "The script, at most 16 KiB. Without a #! line, it runs in `bash -e -o pipefail`."
     required: true
 outputs:
   exit-code:

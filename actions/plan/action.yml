@@ -76,7 +76,7 @@ inputs:
     description: Groups of agents with different settings, as a YAML list. It lists all agents, and can’t be combined with `agents`. A group has `name` and `count`, and optionally `instance-type`, `architecture`, `capacity-type`, `image`, `labels`, `taints` and `node-setup`.
     required: false
   node-setup:
-    description: Script or script file to run as root on each node before RKE2 first starts. At most 16 KiB; `none` removes an earlier script. A script with a recognizable secret is refused, because Systems Manager keeps commands for 30 days.
+    description: Script or script file to run as root on each node before RKE2 first starts. At most 16 KiB; `none` removes an earlier script.
     required: false
   volume-size:
     description: "Root volume size in GiB, at least the image’s size. Volumes are gp3, encrypted, and deleted with the node. Default: 30."

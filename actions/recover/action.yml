@@ -16,7 +16,7 @@ inputs:
     description: "AWS region. Default: AWS_REGION."
     required: false
   node-setup:
-    description: Script or script file to run as root on each node before RKE2 first starts. At most 16 KiB; `none` removes an earlier script. A script with a recognizable secret is refused, because Systems Manager keeps commands for 30 days.
+    description: Script or script file to run as root on each node before RKE2 first starts. At most 16 KiB; `none` removes an earlier script.
     required: false
   on-busy:
     description: Whether to `fail` or `wait` (up to `timeout`) if another run is using the cluster.

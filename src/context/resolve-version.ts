@@ -14,6 +14,7 @@ import { hintOf, messageOf, UserError } from '../runtime/errors.ts'
 import { fetchWithRetry, type HttpAnswer, httpRequest } from '../runtime/http-request.ts'
 import type { Log } from '../runtime/log.ts'
 import { describeCause, PAUSES_SECONDS, type RetryOptions } from '../runtime/retry-request.ts'
+import { originOf, shownUrl } from '../runtime/shown-url.ts'
 import type { ClusterSpec } from '../settings/table/spec.ts'
 
 const TIMEOUT_MS = 15_000
@@ -40,7 +41,7 @@ export async function resolveVersion(
       : await askChannel(`${options.channelUrl}/${parsed.channel}`, parsed.channel, retry)
   // The local cloud answers for the default with whichever release it has, which won't do for a minor that the user has named.
   if (options.rke2Version && excludes(requested, version))
-    throw missingChannel(requested, `${options.channelUrl} has only ${version}`)
+    throw missingChannel(requested, `${originOf(options.channelUrl)} has only ${version}`)
   if (options.artifactUrl !== RELEASES) await checkMirror(options.artifactUrl, { requested, version }, log)
   else if ('exact' in parsed) await assertReleased(version, retry)
   return version
@@ -70,13 +71,17 @@ async function askChannel(url: string, channel: string, retry: RetryOptions): Pr
 
 async function followChannel(url: string, channel: string, retry: RetryOptions): Promise<string> {
   const { status, location } = await lookUp(url, 'GET', WITHOUT_CHANNEL, retry)
-  if (status === 404 && !ALWAYS_THERE.includes(channel)) throw missingChannel(channel, `${url} returned 404`)
+  if (status === 404 && !ALWAYS_THERE.includes(channel))
+    throw missingChannel(channel, `${shownUrl(url)} returned 404`)
   const version = versionInRedirect(location)
   if (version) return version
-  throw new UserError(`rke2-version: ${url} returned ${status}, without a redirect to a release of RKE2`, {
-    code: 'channel-invalid',
-    hint: WITHOUT_CHANNEL,
-  })
+  throw new UserError(
+    `rke2-version: ${shownUrl(url)} returned ${status}, without a redirect to a release of RKE2`,
+    {
+      code: 'channel-invalid',
+      hint: WITHOUT_CHANNEL,
+    },
+  )
 }
 
 const missingChannel = (channel: string, evidence: string) =>
@@ -119,7 +124,7 @@ async function checkMirror(
   const [unreached] = answers.flatMap((answer) => (answer.status === 'rejected' ? [answer.reason] : []))
   if (unreached && isMistake(unreached, new URL(artifactUrl).hostname))
     log.warning(
-      `artifact-url: ${artifactUrl} can’t be reached from here (${describeCause(unreached)}). If the nodes can’t reach it either, they can’t download RKE2`,
+      `artifact-url: ${originOf(artifactUrl)} can’t be reached from here (${describeCause(unreached)}). If the nodes can’t reach it either, they can’t download RKE2`,
     )
 }
 
@@ -130,16 +135,19 @@ const isMistake = (error: unknown, host: string): boolean =>
 
 function notInMirror(requested: string, version: string, artifactUrl: string): UserError {
   const meant = requested === version ? '' : ` (the current ${requested})`
-  return new UserError(`rke2-version: RKE2 ${version}${meant} is not in ${artifactUrl} (404)`, {
-    code: 'version-not-in-mirror',
-    hint: `Choose an exact version that the mirror has, or copy this release to ${artifactsUrl(artifactUrl, version)}/. Nothing was changed.`,
-  })
+  return new UserError(
+    `rke2-version: RKE2 ${version}${meant} is not in the mirror at ${originOf(artifactUrl)} (404)`,
+    {
+      code: 'version-not-in-mirror',
+      hint: `Choose an exact version that the mirror has, or copy this release to the folder ${version} of artifact-url. Nothing was changed.`,
+    },
+  )
 }
 
 /** @throws UserError with `hint` if the server stays unavailable, or returns another error than 404 */
 async function lookUp(url: string, method: string, hint: string, retry: RetryOptions): Promise<HttpAnswer> {
   const failure = (why: string, cause?: unknown) =>
-    new UserError(`rke2-version: cannot look up the version at ${url}: ${why}`, {
+    new UserError(`rke2-version: cannot look up the version at ${shownUrl(url)}: ${why}`, {
       code: 'version-lookup-failed',
       hint: compact([hint, hintOf(cause)]).join(' '),
       cause,

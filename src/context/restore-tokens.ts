@@ -1,4 +1,3 @@
-import { generateKeyPairSync, privateDecrypt } from 'node:crypto'
 import { names } from '../decisions/state/names.ts'
 import type { Tags } from '../decisions/state/tags.ts'
 import { ensureSecret, readSecret } from '../platform/aws/parameters.ts'
@@ -10,23 +9,21 @@ import { askServers } from './running-versions.ts'
 import { tokenSecret } from './token-secret.ts'
 
 /**
- * The tokens that the servers accept. Only this process can decrypt their answers.
+ * The tokens that the servers accept.
  * @param parameter the one that is missing
  * @returns undefined if no server has ever started
  * @throws UserError if no answer has the token, and a server that may have it doesn't respond
  */
 export async function fetchServerTokens(context: Context, parameter: string) {
-  const { publicKey, privateKey } = generateKeyPairSync('rsa', { modulusLength: 2048 })
   const nodes = await context.nodes()
-  const script = readServerTokens(publicKey.export({ type: 'spki', format: 'pem' }).toString())
-  const answers = await askServers(context, nodes, script)
+  const answers = await askServers(context, nodes, readServerTokens())
   const found = answers.find(({ token }) => token)
-  const decrypt = (text: string) => privateDecrypt(privateKey, Buffer.from(text, 'base64')).toString()
-  if (found) return { token: decrypt(found.token), agentToken: decrypt(found.agentToken || found.token) }
+  const decode = (text: string) => Buffer.from(text, 'base64').toString()
+  if (found) return { token: decode(found.token), agentToken: decode(found.agentToken || found.token) }
   if (answers.length === nodes.servers.length) return undefined
   throw new UserError(`the parameter ${parameter} is missing, and no server responds that has this token`, {
     code: 'token-missing',
-    hint: `A new token would lock the servers out. Start a server, check that it reaches Systems Manager and has openssl, and run ${step('cluster')} again.`,
+    hint: `A new token would lock the servers out. Start a server, check that it reaches Systems Manager, and run ${step('cluster')} again.`,
   })
 }
 

@@ -5,6 +5,7 @@ import { anySignal } from './any-signal.ts'
 import { explainTlsError } from './explain-tls-error.ts'
 import { publicAgent } from './proxy-agent.ts'
 import { assertAvailable, type RetryOptions, retryRequest } from './retry-request.ts'
+import { originOf } from './shown-url.ts'
 
 export interface HttpAnswer {
   readonly status: number
@@ -57,7 +58,7 @@ export function httpRequest(url: string, options: HttpOptions): Promise<HttpAnsw
  */
 export const fetchWithRetry = (url: string, options: HttpOptions & RetryOptions): Promise<HttpAnswer> =>
   retryRequest(
-    url,
+    originOf(url),
     async () => {
       const answer = await httpRequest(url, options)
       assertAvailable(answer.status, answer.retryAfter)

@@ -75,7 +75,7 @@ test('a version that the mirror doesn’t have is rejected before anything is cr
   const mirror = await serve({})
   const { answer } = await resolve({ rke2Version: EXACT, artifactUrl: `${mirror}/rke2` })
   expect(answer).toMatchObject(
-    errorWith('version-not-in-mirror', /v1\.35\.4\+rke2r1 .* http:\S+\/rke2 \(404\)/, /exact/),
+    errorWith('version-not-in-mirror', /v1\.35\.4\+rke2r1 .* http:[\w/.:]+\d \(404\)/, /exact/),
   )
 })
 
@@ -91,7 +91,7 @@ test('a mirror that does not exist is a warning', async () => {
   const { answer, lines } = await resolve({ rke2Version: EXACT, artifactUrl: 'http://127.0.0.1:9/rke2' })
   expect(answer).toBe(EXACT)
   expect(lines).toEqual([
-    expect.stringMatching(/artifact-url: http:\/\/127\.0\.0\.1:9\/rke2 can’t be reached .*ECONNREFUSED/),
+    expect.stringMatching(/artifact-url: http:\/\/127\.0\.0\.1:9 can’t be reached .*ECONNREFUSED/),
   ])
 })
 

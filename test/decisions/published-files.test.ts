@@ -144,7 +144,7 @@ kube-apiserver-arg:
   'an argument written as a mapping': {
     input: 'rke2-server-config',
     file: 'kube-scheduler-arg:\n  - "v: 4"\n',
-    refused: ['line 1: "kube-scheduler-arg" has "v: 4", which is not an argument: use name=value'],
+    refused: ['line 1: "kube-scheduler-arg" has "v: …", which is not an argument: use name=value'],
   },
   'two network plugins': {
     input: 'rke2-config',

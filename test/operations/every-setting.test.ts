@@ -51,7 +51,7 @@ const APPLIED: Changes = {
     'https://mirror.example/channels',
     isStored('channel-url', 'https://mirror.example/channels'),
   ],
-  'artifact-url': ['https://mirror.example/rke2', ({ machines }) => has(machines(), 'mirror.example/rke2')],
+  'artifact-url': ['https://mirror.example/rke2', ({ account }) => has(account.sent, 'mirror.example/rke2')],
 }
 
 /** It doesn't go with `node-groups`. */
@@ -224,7 +224,7 @@ test('new registries are reported, also by plan, and reach the next node', async
   }
   expect((await ok(`up shop ${option}`)).text).toContain('pending: registries')
   const { scripts } = await ok('scale shop --agents 2')
-  expect(has(scripts, '/rke2-action/shop/registries')).toBe(true)
+  expect(has(scripts, 'hunter2')).toBe(true)
   expect((await ok(`up shop --config 'registries: ""'`)).text).toMatch(/registries: only nodes/)
   expect(account.readParameter('/rke2-action/shop/registries')).toBe('{}')
 })

@@ -1,3 +1,4 @@
+import { randomBytes } from 'node:crypto'
 import { tmpdir } from 'node:os'
 import { Readable } from 'node:stream'
 import { AuthorizeSecurityGroupIngressCommand } from '@aws-sdk/client-ec2'
@@ -160,8 +161,8 @@ async function verify({ scripts, world }: Cluster, context: Context): Promise<vo
   const { servers } = await checked.nodes()
   await checked.balancer()
   await withStoredSettings(context, { chosen: {}, names: [] })
-  // The agent's mark in the list of what carried no more, so each node is asked by itself.
-  scripts['long'] = () => Buffer.from('---Output truncated---\n{"text":"end"}')
+  // Too long for the list of invocations, even compressed, so each node is asked by itself.
+  scripts['long'] = () => ({ text: randomBytes(3000).toString('hex') })
   await checked.runner.run(script, servers)
   // A machine that falls silent until it has its power back.
   scripts['long'] = () => {

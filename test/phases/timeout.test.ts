@@ -61,6 +61,12 @@ async function failure(work: () => Promise<unknown>) {
   return { message, seconds: Math.floor((Date.now() - started) / 1000) }
 }
 
+/** The mocks have no keys, so they get the scripts unencrypted. */
+function plainRunner(options) {
+  const runner = ssmRunner(options)
+  return { run: (script, ...rest) => runner.run({ ...script, isPublic: true }, ...rest) }
+}
+
 function join(ssm: SSMClient) {
   skipWaits()
   const nodes = async () => ({ servers: [node], agents: [] })
@@ -72,7 +78,7 @@ function join(ssm: SSMClient) {
     log: silentLog,
     signal,
   }
-  return failure(() => awaitJoined({ ...context, runner: ssmRunner({ ...context, ssm }) } as Context, node))
+  return failure(() => awaitJoined({ ...context, runner: plainRunner({ ...context, ssm }) } as Context, node))
 }
 
 test('a probe that outlasts the timeout is cancelled, and the error has what the one before it found', async () => {
@@ -116,7 +122,7 @@ test.each([
   const { context } = await fakeCluster()
   await runPhases(before, context)
   const { ssm, cancelled } = slowSsm()
-  const stuck = ssmRunner({ ssm, clock: systemClock, signal })
+  const stuck = plainRunner({ ssm, clock: systemClock, signal })
   const run = (script, ...rest) => (script.name === name ? stuck : context.runner).run(script, ...rest)
   const { message, seconds } = await failure(() => runPhases([phase], { ...context, runner: { run } }))
   expect(message).toMatch(

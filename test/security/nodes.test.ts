@@ -72,8 +72,8 @@ describe('in a cluster with a key, backups, volumes and load balancers', () => {
     expect(hops).toEqual({ 'other-server-1': 1, 'other-agent-1': 1, 'shop-server-1': 1, 'shop-agent-1': 1 })
   })
 
-  test('an agent reads its token and registries, and writes nothing', () => {
-    expect(parameters.filter(agent.reads)).toEqual([`${OWN}/agent-token`, `${OWN}/registries`])
+  test('an agent reads its token, and writes nothing', () => {
+    expect(parameters.filter(agent.reads)).toEqual([`${OWN}/agent-token`])
     expect([...parameters, `${OWN}/new`].filter(agent.writes)).toEqual([])
     expect(agent.tags('team', 'a')).toBe(false)
   })

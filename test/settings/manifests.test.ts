@@ -39,7 +39,6 @@ test.each([
   ['a.yaml', CONFIG.replace('rke2-coredns', 'rke2-cordns'), 'did you mean "rke2-coredns"?'],
   ['a.yaml', CONFIG.replace('kube-system', 'default'), 'needs namespace: kube-system'],
   ['a.yaml', CONFIG.replace('rke2-coredns', 'rke2-cilium'), 'use cilium-values'],
-  ['a.yaml', NAMESPACE.replace('Namespace', 'Secret'), 'the Secret shop would be readable'],
   ['a.yaml', 'kind: Namespace\n', 'has no apiVersion or no kind'],
   ['a.yaml', NAMESPACE.replace('name: shop', ''), 'a Namespace has no metadata.name'],
   ['a.yaml', 'a: [\n', 'not YAML'],

@@ -53,7 +53,7 @@ export const millisecondsOf = (duration: string): number =>
   Number.parseFloat(duration) * UNITS[duration.slice(-1)]
 
 const ONLY_READS =
-  /^(Describe|Get|List|Simulate|SendCommand (ready|await-|check-|drill-|find-|server-|running-|other-|start-times|addon-checksums|(launch|chart)-settings|inspect-(data|join|volumes)|read-placement|record-workloads|stop-recorder|request-(log|keep)|cilium-(values|rollout)))/
+  /^(Describe|Get|List|Simulate|SendCommand (node-key|ready|await-|check-|drill-|find-|server-|running-|other-|start-times|addon-checksums|(launch|chart)-settings|inspect-(data|join|volumes)|read-placement|record-workloads|stop-recorder|request-(log|keep)|cilium-(values|rollout)))/
 
 const QUESTION = /^(Describe|Get|List|Simulate|SendCommand)/
 

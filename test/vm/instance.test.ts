@@ -3,9 +3,10 @@ import { afterAll, beforeAll, expect } from '@jest/globals'
 import { forgetMachine } from '../../src/features/machine-images/bake-scripts.ts'
 import { copyBootScript } from '../../src/features/saves/launch-copy.ts'
 import { pauseNode, resumeNode } from '../../src/features/saves/save-scripts.ts'
-import { bootScript } from '../../src/platform/nodes/boot.ts'
+import { userData } from '../../src/platform/nodes/boot.ts'
 import { launchSettings } from '../../src/platform/nodes/launch-settings.ts'
 import { moveExpiry } from '../../src/platform/nodes/move-expiry.ts'
+import { releaseSettings } from '../../src/platform/nodes/scripts.ts'
 import { nodeSetup } from '../../src/platform/nodes/user-scripts.ts'
 import { story } from '../story.ts'
 import { bootGuest, eventually, type Guest } from './guest.ts'
@@ -22,6 +23,8 @@ import {
 let guest: Guest
 let instanceId: string
 const expiresAt = Date.now() + 3 * 3_600_000
+/** The user data for RKE2's own releases, which this machine gets from the test's server. */
+const bootScript = () => userData('source lib/install.sh', releaseSettings(RELEASE), expiresAt)
 const send = (script) => runScript(guest, instanceId, script)
 
 beforeAll(async () => {
@@ -74,7 +77,7 @@ const step = story('one disk goes through the life of an EC2 instance', 2_400_00
 step(
   'user data starts the timer, delays apt, and goes on in the background after cloud-init has ended',
   async () => {
-    await launch('i-1', bootScript({ ...RELEASE, expiresAt }))
+    await launch('i-1', bootScript())
     await guest.run('root', AWAIT_INSTALLED)
     expect(await statesOf(guest, 'rke2-action-expiry')).toEqual(allRunning('rke2-action-expiry'))
     expect(await guest.run('root', LOGS_IN_USE)).toBe('/var/log/rke2-action-agent.log')
@@ -92,7 +95,7 @@ step('a baked image forgets its machine at shutdown, and takes the next one for 
   const earlier = await identity()
   await send(forgetMachine())
   expect(await verifyUnits(guest)).toBe('')
-  await launch('i-2', bootScript({ ...RELEASE, expiresAt }))
+  await launch('i-2', bootScript())
   expect(await identity()).toMatch(/^[0-9a-f]{32}$/)
   expect(await identity()).not.toBe(earlier)
   expect(await guest.run('root', 'ls /var/lib/cloud/instances')).toBe('i-2')

@@ -20,6 +20,7 @@ import { allOf } from '../../runtime/all-of.ts'
 import { hintOf, messageOf, UserError } from '../../runtime/errors.ts'
 import { fetchWithRetry } from '../../runtime/http-request.ts'
 import type { RetryOptions } from '../../runtime/retry-request.ts'
+import { originOf } from '../../runtime/shown-url.ts'
 import { RUNNER } from '../../settings/table/access.ts'
 import type { ClusterSpec } from '../../settings/table/spec.ts'
 import { checkNodeRights } from './check-node-rights.ts'
@@ -180,12 +181,12 @@ async function ownAddress(url: string, input: string, retry: RetryOptions): Prom
   const answer = await fetchWithRetry(url, { method: 'GET', timeoutMs: TIMEOUT_MS, ...retry }).catch(
     (cause) => {
       retry.signal?.throwIfAborted()
-      throw unknownAddress(input, `${url}: ${messageOf(cause)}`, cause)
+      throw unknownAddress(input, `${originOf(url)}: ${messageOf(cause)}`, cause)
     },
   )
   const address = answer.text.trim()
   if (ADDRESS.test(address)) return address
-  throw unknownAddress(input, `${url} did not return an IPv4 address (status ${answer.status})`)
+  throw unknownAddress(input, `${originOf(url)} did not return an IPv4 address (status ${answer.status})`)
 }
 
 const unknownAddress = (input: string, what: string, cause?: unknown) =>

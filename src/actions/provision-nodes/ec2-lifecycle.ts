@@ -13,12 +13,14 @@ import {
   isLockedByUs,
 } from '../../decisions/state/nodes.ts'
 import { clusterTags } from '../../decisions/state/tags.ts'
+import { isPublicSource } from '../../decisions/values/version.ts'
 import { adoptBalancer } from '../../phases/balancer/adopt-balancer.ts'
 import { ensureBalancer, ensureTargets } from '../../phases/balancer/ensure-balancer.ts'
 import { confirmExpiry } from '../../phases/lifetime/ensure-expiry.ts'
 import { ensureProtection } from '../../phases/lifetime/ensure-protection.ts'
 import type { MachineLifecycle } from '../../phases/machine-lifecycle.ts'
 import { awaitReady } from '../../phases/nodes/await-ready.ts'
+import { startDownload } from '../../phases/nodes/install-on.ts'
 import { setUpNodes } from '../../phases/nodes/set-up-nodes.ts'
 import { tryUnlocking } from '../../platform/aws/dry-run.ts'
 import type { Image } from '../../platform/aws/find-image.ts'
@@ -94,6 +96,9 @@ async function provision(context: ResolvedContext): Promise<void> {
   if (launched.length) await warnAboutLostRegistries(context, { servers: formerServers, agents: [] })
   warnAboutExtraMachines(context, nodes)
   await setUpNodes(context, allNodes(nodes))
+  // The disks of a copy have RKE2.
+  if (!isPublicSource(context.spec.artifactUrl) && !context.copy)
+    await startDownload(context, launched, chosen.rke2Version)
 }
 
 /** Registers the nodes with the load balancer while all machines boot. */

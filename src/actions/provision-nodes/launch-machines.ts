@@ -7,7 +7,6 @@ import { launchPlan, type PlannedLaunch } from '../../decisions/machines/launch-
 import { type ClusterNode, type ClusterNodes, nodePrefixOf, type Role } from '../../decisions/state/nodes.ts'
 import { stopsOnShutdown } from '../../decisions/state/shutdown.ts'
 import { launchTags, type Tags, tagKeys } from '../../decisions/state/tags.ts'
-import { artifactsUrl } from '../../decisions/values/version.ts'
 import { currentCloud } from '../../platform/aws/cloud.ts'
 import type { Launch } from '../../platform/aws/launch-instances.ts'
 import { bootScript } from '../../platform/nodes/boot.ts'
@@ -99,7 +98,7 @@ function launchAt(
     instanceProfile: settings.instanceProfiles[planned.role],
     userData: bootScript({
       version: rke2Version,
-      artifactsUrl: artifactsUrl(spec.artifactUrl, rke2Version),
+      artifactUrl: spec.artifactUrl,
       expiresAt: settings.expiresAt,
     }),
     ...(stops && { stopsOnShutdown: true }),

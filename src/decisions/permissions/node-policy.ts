@@ -134,7 +134,6 @@ function readable(place: ArnScope, { balancer, tailscaleKey }: NodeNeeds, role: 
   const { cluster } = place
   const ofAgents = [
     names.agentToken(cluster),
-    names.registries(cluster),
     names.imageUrl(cluster),
     ...(balancer === 'nginx' ? [names.balancerIdentity(cluster)] : []),
   ]

@@ -54,8 +54,6 @@ const JOIN_TOKEN = 'each cluster gets its own token, which is kept in Parameter 
 const EVERY_SERVER = 'every server runs the whole control plane and etcd: remove it'
 const RESET = 'it is for repairing an existing cluster, on the node itself: remove it'
 const ETCD = 'the cluster keeps its data in etcd on its servers: remove it'
-const S3_SECRET =
-  'secrets don’t belong in this setting: remove it. Machines in EC2 use their role, which allows etcd-s3-bucket. Otherwise, name a Secret with all S3 settings in etcd-s3-config-secret'
 const NO_KUBE_PROXY = 'Cilium replaces kube-proxy, so it has no effect: remove it, or use cilium-values'
 
 /** Settings that this action makes itself, or that its clusters can't have. */
@@ -90,9 +88,6 @@ const REFUSED: Readonly<Record<string, string>> = {
   'datastore-cafile': ETCD,
   'datastore-certfile': ETCD,
   'datastore-keyfile': ETCD,
-  'etcd-s3-access-key': S3_SECRET,
-  'etcd-s3-secret-key': S3_SECRET,
-  'etcd-s3-session-token': S3_SECRET,
   'kube-proxy-arg': NO_KUBE_PROXY,
   'kube-proxy-image': NO_KUBE_PROXY,
   'kube-proxy-extra-env': NO_KUBE_PROXY,

@@ -55,7 +55,7 @@ const resourcesFault: FaultOf = (item) =>
 const argumentFault: FaultOf = (argument) =>
   /^(--)?[a-z][\w.-]*[+-]?(=|$)/i.test(argument)
     ? undefined
-    : `has "${argument}", which is not an argument: use name=value, without a colon or spaces`
+    : `has "${argument.replace(/([\s:=]+).+/s, '$1…')}", which is not an argument: use name=value, without a colon or spaces`
 
 function disabledFault(name: string): string | undefined {
   if (name === 'rke2-cilium') return 'can’t have rke2-cilium: nodes need it to become ready'

@@ -71,6 +71,10 @@ export const artifactsUrl = (artifactUrl: string, version: string) =>
 // Loopback, and the mirror of the local cloud.
 const ON_THIS_MACHINE = /^(localhost|127\.[\d.]+|mirror\.local-cloud\.internal)$/
 
+/** Whether the URL is RKE2's or the local cloud's. That of a user's mirror may hold a secret. */
+export const isPublicSource = (artifactUrl: string): boolean =>
+  artifactUrl === RELEASES || ON_THIS_MACHINE.test(new URL(artifactUrl).hostname)
+
 /** The checksums come from the same mirror as the files, so they show damage, but not tampering. */
 export function plainHttpWarning(artifactUrl: string): string | undefined {
   const { protocol, hostname } = new URL(artifactUrl)

@@ -1,12 +1,7 @@
 import { randomUUID } from 'node:crypto'
 import { constants } from 'node:zlib'
 import * as z from 'zod'
-import {
-  type NodeFile,
-  packScript,
-  readFileParts,
-  withEncryptedPart,
-} from '../../platform/nodes/file-parts.ts'
+import { type NodeFile, packScript, readFileParts } from '../../platform/nodes/file-parts.ts'
 import type { NodeAddress, NodeRunner } from '../../platform/nodes/node-runner.ts'
 import { parseNodeJson, unpack } from '../../platform/nodes/node-text.ts'
 import { REDACT_IN_PYTHON, SECRET_PATTERNS } from '../../platform/nodes/redact-secrets.ts'
@@ -67,11 +62,7 @@ async function collectFiles(
   const body = [REDACT_IN_PYTHON, packFilesPython, program].join('\n')
   const first = { settings: { SECRETS: SECRET_PATTERNS }, timeoutSeconds: 150 }
   const run = (part: number, some: readonly NodeAddress[]) =>
-    runOnEach(
-      runner,
-      withEncryptedPart(packScript(id, part, { name, body, ...(part ? { timeoutSeconds: 30 } : first) })),
-      some,
-    )
+    runOnEach(runner, packScript(id, part, { name, body, ...(part ? { timeoutSeconds: 30 } : first) }), some)
   return (await readFileParts(run, nodes, () => signal.aborted || !secondsLeft())).map(unpackFiles)
 }
 

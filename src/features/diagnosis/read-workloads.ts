@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto'
 import { compressPython } from '../../platform/nodes/define-script.ts'
-import { packScript, readFileParts, withEncryptedPart } from '../../platform/nodes/file-parts.ts'
+import { packScript, readFileParts } from '../../platform/nodes/file-parts.ts'
 import type { NodeAddress, NodeRunner } from '../../platform/nodes/node-runner.ts'
 import { unpack } from '../../platform/nodes/node-text.ts'
 import { USER_SECRET_PATTERNS } from '../../platform/nodes/redact-secrets.ts'
@@ -70,11 +70,7 @@ export async function readWorkloads(
   const answers: Snapshot[] = []
   const attempts = servers.slice(0, RECORDING_SERVERS).map(async (server) => {
     const run = (part: number) =>
-      runner.run(
-        withEncryptedPart(workloadsScript(query, id, part)),
-        [server],
-        anySignal(signal, answered.signal),
-      )
+      runner.run(workloadsScript(query, id, part), [server], anySignal(signal, answered.signal))
     const [file] = await readFileParts(run, [server])
     if (!file || file.fault) throw new UserError(`${server.name}: ${file?.fault}`, { code: 'node-failed' })
     const { data } = snapshotSchema.safeParse(JSON.parse(unpack(file.packed, 128).toString()))

@@ -7,6 +7,7 @@ import {
 import type { ClusterNode, ClusterNodes } from '../../decisions/state/nodes.ts'
 import { UserError } from '../../runtime/errors.ts'
 import { groupedEvidence } from '../../runtime/name-ranges.ts'
+import { originOf } from '../../runtime/shown-url.ts'
 import { waitFor } from '../../runtime/wait-for.ts'
 import type { DrillContext } from './drill.ts'
 import { addressOf } from './probe-address.ts'
@@ -50,7 +51,7 @@ export async function startProbes(
   const { host, port } = await addressOf(context, url)
   await waitFor({
     ...context,
-    what: `an answer from ${url}`,
+    what: `an answer from ${originOf(url)}`,
     withinSeconds: START_SECONDS,
     next: '',
     probe: async () => {
@@ -65,7 +66,7 @@ export async function startProbes(
     },
     timeoutError: (missing) =>
       new UserError(
-        `probe: ${url} ${/\d+ of \d+ requests/.test(missing) ? 'already fails with every node up' : `did not respond within ${START_SECONDS} s`}: ${missing}`,
+        `probe: ${originOf(url)} ${/\d+ of \d+ requests/.test(missing) ? 'already fails with every node up' : `did not respond within ${START_SECONDS} s`}: ${missing}`,
         {
           code: 'probe-unanswered',
           hint:
@@ -75,7 +76,7 @@ export async function startProbes(
       ),
   })
   context.log.info(
-    `requesting ${url} up to ten times a second from ${probers.map(({ name }) => name).join(' and ')}`,
+    `requesting ${originOf(url)} up to ten times a second from ${probers.map(({ name }) => name).join(' and ')}`,
   )
 }
 

@@ -1,6 +1,5 @@
 import { join } from 'node:path'
 import * as z from 'zod'
-import { findSecrets } from '../../decisions/values/find-secrets.ts'
 import { count, duration, hasSixDigitsAtMost, text } from '../../decisions/values/values.ts'
 import type { InputError } from '../../settings/table/settings.ts'
 import { NOTICE_MS, type TrafficLimits } from './evaluate-traffic.ts'
@@ -18,8 +17,8 @@ const probeUrl = z
     error: 'must be a URL, such as http://shop.default/health',
   })
   .transform((url) => new URL(url))
-  .refine(({ username, password, href }) => !username && !password && !findSecrets(href).length, {
-    error: 'must have no user, password or token, because the Run Command history would show them',
+  .refine(({ username, password }) => !username && !password, {
+    error: 'must have no user or password, because the requests don’t log in',
   })
   .transform(({ href }) => href)
 

@@ -34,9 +34,7 @@ export const exec = defineOperation({
         const fault = scriptFault(script)
         if (fault) context.addIssue(fault)
       })
-      .describe(
-        'The script, at most 16 KiB. Without a #! line, it runs in `bash -e -o pipefail`. Don’t include or print secrets, because Systems Manager keeps scripts and output for 30 days.',
-      ),
+      .describe('The script, at most 16 KiB. Without a #! line, it runs in `bash -e -o pipefail`.'),
   }),
   outputs: {
     'exit-code':

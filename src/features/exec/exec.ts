@@ -6,7 +6,7 @@ import { allNodes, type ClusterNode, nodeNamesOf } from '../../decisions/state/n
 import { assertSameCluster } from '../../phases/assert-same-cluster.ts'
 import { describeMissingCluster } from '../../phases/known-clusters.ts'
 import { allowRenewalOfCaller } from '../../platform/github/renew-credentials.ts'
-import { type NodeFile, readFileParts, withEncryptedPart } from '../../platform/nodes/file-parts.ts'
+import { type NodeFile, readFileParts } from '../../platform/nodes/file-parts.ts'
 import type { NodeAddress, Outcome } from '../../platform/nodes/node-runner.ts'
 import { unpack } from '../../platform/nodes/node-text.ts'
 import { runTogether } from '../../platform/nodes/run-together.ts'
@@ -133,8 +133,7 @@ async function runAndCopy(
   ])
   const secondsLeft = countdown(clock, Math.max(COPY_SECONDS, request.timeoutSeconds))
   const files = await readFileParts(
-    async (part, some) =>
-      part ? await runOnEach(runner, withEncryptedPart(execCommand(request, part)), some) : ended,
+    async (part, some) => (part ? await runOnEach(runner, execCommand(request, part), some) : ended),
     nodes,
     () => signal.aborted || !secondsLeft(),
   )
@@ -155,7 +154,7 @@ function awaitEnd(context: Context<ClusterRef>, request: CommandRequest, nodes: 
     withinSeconds: request.timeoutSeconds + GRACE_SECONDS,
     next: '',
     probe: async (secondsLeft) => {
-      const script = withEncryptedPart(execCommand({ ...request, hasStarted }, 0))
+      const script = execCommand({ ...request, hasStarted }, 0)
       const outcomes = await runOnEach(context.runner, script, open)
       hasStarted = true
       context.signal.throwIfAborted()

@@ -1,10 +1,10 @@
 import type { ClusterRef, Context } from '../../context/context.ts'
-import { answersOf, nodeAnswersOf } from '../../platform/nodes/node-failure.ts'
-import { BATCH, type NodeAddress } from '../../platform/nodes/node-runner.ts'
+import { answersOf } from '../../platform/nodes/node-failure.ts'
+import type { NodeAddress } from '../../platform/nodes/node-runner.ts'
 import { runForEach, runTogether } from '../../platform/nodes/run-together.ts'
 import { anySignal } from '../../runtime/any-signal.ts'
 import { batches } from '../../runtime/batches.ts'
-import { createInputKey, decryptInput, encryptInput, writeInputPart } from './input-scripts.ts'
+import { joinInput, splitInput, writeInputPart } from './input-scripts.ts'
 
 /** The stdin of a command: complete before its start, or only `later`, if ever. */
 export type Input = { readonly bytes: Buffer } | { readonly later: Promise<Buffer> }
@@ -25,15 +25,12 @@ export async function sendInput(
   bytes: Buffer,
   nodes: readonly NodeAddress[],
 ): Promise<void> {
-  const keys = nodeAnswersOf(await context.runner.run(createInputKey(id), nodes))
-  const { parts, passwordFor } = encryptInput(bytes)
+  const parts = splitInput(bytes)
   for (const batch of batches([...parts.entries()], AT_ONCE))
     await runForEach(context, batch, async ({ runner }, [index, part]) =>
       answersOf(await runner.run(writeInputPart(id, index, part), nodes)),
     )
-  const recipients = keys.map(({ node, answer }) => ({ ...node, password: passwordFor(answer.key) }))
-  for (const batch of batches(recipients, BATCH))
-    answersOf(await context.runner.run(decryptInput(id, parts.length, batch), batch))
+  answersOf(await context.runner.run(joinInput(id, parts.length), nodes))
 }
 
 /** Sends input to a command that is already running. Gives up when `ended` is aborted. */

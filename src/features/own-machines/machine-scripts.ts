@@ -76,6 +76,7 @@ export const findRke2 = () =>
   defineScript({
     name: 'find-rke2',
     body: findRke2Body,
+    isPublic: true,
     answer: z.object({ rke2: z.enum(['ours', 'other', 'none']) }),
   })
 
@@ -94,6 +95,8 @@ export const restoreMachine = () =>
   defineScript({
     name: 'restore-machine',
     body: withLogin(restoreMachineBody),
+    // A machine that was refused for its Python must be restored too.
+    isPublic: true,
     // They delete data, so they stay out of the library, where any script could name them.
     siblings: {
       'agent-keys': agentKeys,

@@ -9,15 +9,13 @@ import { awaitWithinTimeout } from '../../context/retry-until-visible.ts'
 import { runningButOfflineAdvice } from '../../decisions/failures/machine-advice.ts'
 import { allNodes, MACHINE_ROLES, type MachineRole } from '../../decisions/state/nodes.ts'
 import { clusterTags, type Tags, tagKeys } from '../../decisions/state/tags.ts'
-import { artifactsUrl } from '../../decisions/values/version.ts'
 import { confirmExpiry } from '../../phases/lifetime/ensure-expiry.ts'
 import type { MachineLifecycle } from '../../phases/machine-lifecycle.ts'
+import { startDownload } from '../../phases/nodes/install-on.ts'
 import { deleteNodesByName } from '../../phases/nodes/nodes-by-name.ts'
 import { setUpNodes } from '../../phases/nodes/set-up-nodes.ts'
 import { tagHybridNode } from '../../platform/aws/hybrid-nodes.ts'
 import { ec2Machines } from '../../platform/machines/ec2.ts'
-import { answersOf } from '../../platform/nodes/node-failure.ts'
-import { fetchRke2 } from '../../platform/nodes/scripts.ts'
 import { useSiteAdvice } from '../../runtime/advice.ts'
 import { UserError } from '../../runtime/errors.ts'
 import { nodesAre } from '../../runtime/events.ts'
@@ -120,8 +118,7 @@ async function provision(context: ResolvedContext): Promise<void> {
   await preparePair(context, site)
   const nodes = allNodes(await context.nodes())
   await setUpNodes(context, nodes)
-  const artifacts = { version: rke2Version, artifactsUrl: artifactsUrl(spec.artifactUrl, rke2Version) }
-  answersOf(await context.runner.run(fetchRke2(artifacts), nodes))
+  await startDownload(context, nodes, rke2Version)
   log.info(
     `${nodes.map(({ name, privateIp }) => `${name} (${privateIp})`).join(', ')}: ready for RKE2 ${rke2Version}`,
     nodesAre('online', nodes),

@@ -9,7 +9,7 @@ import type { ClusterNode, Role } from '../../decisions/state/nodes.ts'
 import { artifactsUrl } from '../../decisions/values/version.ts'
 import { ensureSecret, readSecret, replaceSecret } from '../../platform/aws/parameters.ts'
 import { answersOf } from '../../platform/nodes/node-failure.ts'
-import { installRke2, writePolicies } from '../../platform/nodes/scripts.ts'
+import { fetchRke2, installRke2, writePolicies } from '../../platform/nodes/scripts.ts'
 import { manifestBatches } from '../../settings/values/manifests.ts'
 import { policyFiles } from '../../settings/values/server-policies.ts'
 import { setUpNodes } from './set-up-nodes.ts'
@@ -44,7 +44,18 @@ export async function installOn(
   answersOf(await runner.run(script, nodes))
 }
 
-/** Stores `registries` in Parameter Store, where nodes read it before they start RKE2, since it may contain passwords. */
+/** Starts the download of RKE2 on nodes whose user data hasn't, so that it runs while the first server starts. */
+export async function startDownload(
+  { runner, spec }: Context,
+  nodes: readonly ClusterNode[],
+  version: string,
+): Promise<void> {
+  answersOf(
+    await runner.run(fetchRke2({ version, artifactsUrl: artifactsUrl(spec.artifactUrl, version) }), nodes),
+  )
+}
+
+/** Stores `registries` in Parameter Store, for the nodes that later runs add. */
 export async function storeRegistries(context: ResolvedContext): Promise<void> {
   const { spec, aws, log } = context
   const { registries: value, kmsKey } = spec
@@ -62,7 +73,7 @@ export async function storeRegistries(context: ResolvedContext): Promise<void> {
   await replaceSecret(aws.ssm, { name, value, kmsKey })
 }
 
-/** The parameters that a starting node reads. `registriesParameter` is empty if there are no registries. */
+/** What a starting node needs besides its configuration: the parameters with its tokens, and `registries`. */
 export async function secretParameters(context: ResolvedContext, role: Role) {
   const { clusterName: cluster, registries } = context.spec
   await ensureAgentToken(context)
@@ -70,7 +81,7 @@ export async function secretParameters(context: ResolvedContext, role: Role) {
     ...(role === 'server'
       ? { tokenParameter: names.token(cluster), agentTokenParameter: names.agentToken(cluster) }
       : { tokenParameter: names.agentToken(cluster) }),
-    registriesParameter: registries ? names.registries(cluster) : '',
+    registries,
   }
 }
 

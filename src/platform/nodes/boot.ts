@@ -1,3 +1,4 @@
+import { artifactsUrl, isPublicSource } from '../../decisions/values/version.ts'
 import { exportLines } from '../../runtime/quote.ts'
 import { linkShell } from './lib/link.ts'
 import boot from './scripts/rke2/boot.sh'
@@ -6,16 +7,15 @@ import boot from './scripts/rke2/boot.sh'
 const MAX_USER_DATA = 16_384
 
 /**
- * User data of a node: downloads RKE2 at the first boot, and stops the machine at `expiresAt` (milliseconds since the epoch). It
- * contains no secret.
+ * User data of a node: downloads RKE2 at the first boot, and stops the machine at `expiresAt` (milliseconds since the epoch). Anyone who may
+ * read the account can read it, so it has nothing that the user wrote. A user's mirror reaches the node later, with `fetchRke2`.
  * @throws Error if it is too long for EC2, which would be a bug
  */
-export function bootScript(options: { version: string; artifactsUrl: string; expiresAt: number }): string {
-  return userData(
-    'source lib/install.sh',
-    { RKE2_VERSION: options.version, ARTIFACTS_URL: options.artifactsUrl },
-    options.expiresAt,
-  )
+export function bootScript(options: { version: string; artifactUrl: string; expiresAt: number }): string {
+  const { version, artifactUrl, expiresAt } = options
+  if (!isPublicSource(artifactUrl)) return userData('install_rke2() { fresh=false; }', {}, expiresAt)
+  const settings = { RKE2_VERSION: version, ARTIFACTS_URL: artifactsUrl(artifactUrl, version) }
+  return userData('source lib/install.sh', settings, expiresAt)
 }
 
 /** @param installer shell code that defines `install_rke2` */

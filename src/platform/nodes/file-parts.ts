@@ -1,7 +1,6 @@
-import { createHash, randomBytes } from 'node:crypto'
 import * as z from 'zod'
 import { type Definition, defineScript, end, pythonFunction } from './define-script.ts'
-import type { NodeAddress, Outcome, Script } from './node-runner.ts'
+import type { NodeAddress, Outcome } from './node-runner.ts'
 import { describeFailure } from './outcome.ts'
 import packFiles from './scripts/shared/pack-files.sh'
 
@@ -21,30 +20,6 @@ export const packScript = (id: string, part: number, script: Omit<Definition<unk
     settings: { ...script.settings, ID: id, PART: String(part) },
     answer: filePart,
   })
-
-// All nodes get the same key, so each begins its answer with a nonce.
-const NONCE_BYTES = 16
-
-/** `file-part.sh` uses SHAKE256 as a stream cipher, because Python has no AES and a node may lack openssl. */
-function decrypt(part: string, key: string): string {
-  const bytes = Buffer.from(part, 'base64')
-  const [nonce, data] = [bytes.subarray(0, NONCE_BYTES), bytes.subarray(NONCE_BYTES)]
-  const stream = createHash('shake256', { outputLength: bytes.length }).update(key).update(nonce).digest()
-  return Buffer.from(data.map((byte, index) => byte ^ (stream[index] ?? 0))).toString('base64')
-}
-
-/**
- * Encrypts the part that a script returns. IAM can't limit the reading of Run Command's output to some machines, so the role for pull requests
- * reads that of every cluster. The key is in the command's parameters, which need ssm:ListCommands, and no role of ours has that.
- */
-export function withEncryptedPart(script: Script<z.output<typeof filePart>>): typeof script {
-  const key = randomBytes(32).toString('hex')
-  return {
-    ...script,
-    settings: { ...script.settings, PART_KEY: key },
-    answer: script.answer.transform((answer) => ({ ...answer, part: decrypt(answer.part, key) })),
-  }
-}
 
 /** A packed file of one node. */
 export interface NodeFile {

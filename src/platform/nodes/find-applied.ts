@@ -21,4 +21,6 @@ export const findApplied = ({ withVersions = false } = {}) =>
       backupKeep: z.int().nullable(),
     }),
     timeoutSeconds: 30,
+    // `list` and a sweep send only this to each cluster, so asking for a key would double their wait.
+    isPublic: true,
   })

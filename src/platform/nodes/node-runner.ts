@@ -11,8 +11,8 @@ export interface NodeAddress {
 }
 
 /**
- * A shell script and its settings. Settings are passed as environment variables, and are visible in Run Command's history for 30 days:
- * never put a secret there. The last line that the script prints is JSON, which `answer` validates.
+ * A shell script and its settings. Settings are passed as environment variables. The last line that the script prints is JSON, which `answer`
+ * validates. The script and its output travel encrypted.
  */
 export interface Script<Answer> {
   name: string
@@ -25,6 +25,8 @@ export interface Script<Answer> {
   deadline?: number
   /** A fixed pause between the polls for its end, if a cheap wait matters more than a prompt answer. */
   pollMs?: number
+  /** Whether it is sent unencrypted, which needs neither Python nor the node's key. It and its answer must hold no text that a user wrote. */
+  isPublic?: boolean
   /** Whether it also runs after the run was cancelled. Give it a `deadline`. */
   isCleanup?: boolean
   /** Whether it causes the outage that a drill measures. If its result is lost, it is not sent again. */

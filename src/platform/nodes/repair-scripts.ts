@@ -9,12 +9,11 @@ import redirectServerBody from './scripts/rke2/redirect-server.sh'
 
 // For a cluster that has lost a server, or something in AWS.
 
-/** Answers with the tokens in RSA-OAEP, or empty ones if the server has never started. */
-export const readServerTokens = (publicKey: string) =>
+/** Answers with the tokens in base64, or empty ones if the server has never started. */
+export const readServerTokens = () =>
   defineScript({
     name: 'server-tokens',
     body: readTokensBody,
-    settings: { PUBLIC_KEY: publicKey },
     answer: z.object({ token: z.base64(), agentToken: z.base64() }),
     timeoutSeconds: 30,
   })

@@ -62,8 +62,8 @@ export interface Configured {
   tokenParameter: string
   /** For servers: the parameter with the token that admits agents. */
   agentTokenParameter?: string
-  /** The parameter with registries.yaml; empty without one. */
-  registriesParameter?: string
+  /** The text of registries.yaml; empty without one. */
+  registries?: string
 }
 
 export const configuredSettings = (nodes: readonly NodeIdentity[], options: Configured) => ({
@@ -72,7 +72,7 @@ export const configuredSettings = (nodes: readonly NodeIdentity[], options: Conf
   ...preparationFor(options.config),
   TOKEN_PARAMETER: options.tokenParameter,
   AGENT_TOKEN_PARAMETER: options.agentTokenParameter ?? '',
-  REGISTRIES_PARAMETER: options.registriesParameter ?? '',
+  REGISTRIES: options.registries ?? '',
 })
 
 /** Does nothing, but proves that Run Command reaches the node. Fails without Python 3.6 or later. */

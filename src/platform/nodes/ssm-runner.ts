@@ -6,6 +6,7 @@ import {
   SendCommandCommand,
   type SSMClient,
 } from '@aws-sdk/client-ssm'
+import * as z from 'zod'
 import { timeTag } from '../../decisions/state/tags.ts'
 import { anySignal } from '../../runtime/any-signal.ts'
 import { batches } from '../../runtime/batches.ts'
@@ -23,6 +24,8 @@ import { errorHint } from '../aws/explain-error.ts'
 import { canFallBack } from '../aws/fallback.ts'
 import { allPages } from '../aws/pages.ts'
 import { retry } from '../aws/retry.ts'
+import { defineScript } from './define-script.ts'
+import { encryptedLine, keyringOf, type NodeCommand } from './encrypted-commands.ts'
 import {
   BATCH,
   DeadlineError,
@@ -58,6 +61,7 @@ const WORKER_ATTEMPTS = 3
 // The service learns a little later than the node that the script has ended.
 const GRACE_SECONDS = 15
 const OUTPUT_SECONDS = 60
+const KEY_SECONDS = 30
 // This run knows AWS's time only to a few seconds.
 const CLOCK_MARGIN_MS = 5_000
 // A cancellation has its own timeout, because AWS itself may be unresponsive.
@@ -113,27 +117,67 @@ async function withDeadline<T>(
   }
 }
 
+/** A request for the nodes' public keys has the name of the script that needs them, because its failure is reported as that script's. */
+type Sent<Answer> = Script<Answer> & { readonly asksForKey?: true }
+
+/** Asks the nodes whose keys this run doesn't have yet. @returns the outcomes of those that have sent none */
+async function fetchKeys(options: RunOptions, { name }: Script<unknown>, nodes: readonly NodeAddress[]) {
+  const keyring = keyringOf(options.ssm)
+  const unknown = nodes.filter((node) => !keyring.has(node))
+  if (!unknown.length) return []
+  // A key is noted when it is read, so any outcome that remains is a failure.
+  const request = defineScript({ name, body: '', answer: z.never(), timeoutSeconds: KEY_SECONDS })
+  const outcomes = await sendBatch(options, { ...request, asksForKey: true }, unknown)
+  return outcomes.filter(({ node }) => !keyring.has(node))
+}
+
 async function runBatch<Answer>(
   options: RunOptions,
   script: Script<Answer>,
   nodes: readonly NodeAddress[],
+): Promise<Outcome<Answer>[]> {
+  const keyless = script.isPublic ? [] : await fetchKeys(options, script, nodes)
+  const others = nodes.filter((node) => !keyless.some((outcome) => outcome.node === node))
+  const outcomes = [...keyless, ...(others.length ? await sendBatch(options, script, others) : [])]
+  return outcomes.toSorted((a, b) => nodes.indexOf(a.node) - nodes.indexOf(b.node))
+}
+
+function commandOf({ ssm }: RunOptions, script: Sent<unknown>, nodes: readonly NodeAddress[]): NodeCommand {
+  if (!script.asksForKey && !script.isPublic) return keyringOf(ssm).encrypt(script, nodes)
+  return { line: script.asksForKey ? encryptedLine() : commandLine(script), read: (_, output) => output }
+}
+
+async function sendBatch<Answer>(
+  options: RunOptions,
+  script: Sent<Answer>,
+  nodes: readonly NodeAddress[],
   attempt = 1,
 ): Promise<Outcome<Answer>[]> {
-  const commandId = await send(options, script, nodes)
+  const command = commandOf(options, script, nodes)
+  const commandId = await send(options, script, command.line, nodes)
   try {
     const ended = await waitForEnd(options, script, commandId, nodes)
+    const outcomeOn = async (node: NodeAddress) => {
+      const result = await readOutput(options, ended.get(node.instanceId))
+      return outcomeOf(script, node, result && { ...result, output: command.read(node, result.output) })
+    }
+    const sendAgain = (next: Sent<Answer>, some: readonly NodeAddress[]) =>
+      sendBatch(options, next, some, attempt + 1).catch((error: unknown) => {
+        // The machine was deleted meanwhile.
+        if (awsCode(error) === 'InvalidInstanceId') return []
+        throw error
+      })
+    // After a reboot, a node can't read the script, and answers with its new key.
+    const rebooted = nodes.filter((node) =>
+      keyringOf(options.ssm).learn(node, outputOf(ended.get(node.instanceId))),
+    )
+    const isRepeated = rebooted.length > 0 && !script.asksForKey && attempt <= WORKER_ATTEMPTS
+    const repeated = isRepeated ? sendAgain(script, rebooted) : undefined
     return await Promise.all(
       nodes.map(async (node) => {
-        const invocation = ended.get(node.instanceId)
-        const outcome = () => readOutput(options, invocation).then((read) => outcomeOf(script, node, read))
-        const next = scriptToResend(options, script, invocation, attempt)
-        if (!next) return outcome()
-        const [again] = await runBatch(options, next, [node], attempt + 1).catch((error: unknown) => {
-          // The machine was deleted meanwhile.
-          if (awsCode(error) === 'InvalidInstanceId') return []
-          throw error
-        })
-        return again ?? outcome()
+        const next = scriptToResend(options, script, ended.get(node.instanceId), attempt)
+        const again = await (next ? sendAgain(next, [node]) : repeated)
+        return again?.find((outcome) => outcome.node === node) ?? outcomeOn(node)
       }),
     )
   } catch (error) {
@@ -146,15 +190,17 @@ async function runBatch<Answer>(
   }
 }
 
+const outputOf = (invocation: CommandInvocation | undefined) => invocation?.CommandPlugins?.[0]?.Output ?? ''
+
 /** What to send after a failure that may pass. The setting RESENT tells a script that it may have started before. */
 function scriptToResend<Answer>(
   options: RunOptions,
-  script: Script<Answer>,
+  script: Sent<Answer>,
   invocation: CommandInvocation | undefined,
   attempt: number,
-): Script<Answer> | undefined {
+): Sent<Answer> | undefined {
   if (isUndelivered(invocation)) return attempt < DELIVERIES && !isHurried(options) ? script : undefined
-  if (!isWorkerLost(invocation?.CommandPlugins?.[0]?.Output)) return undefined
+  if (!isWorkerLost(outputOf(invocation))) return undefined
   if (script.causesOutage || attempt >= WORKER_ATTEMPTS) return undefined
   return { ...script, settings: { ...script.settings, RESENT: 'true' } }
 }
@@ -188,18 +234,19 @@ async function awaitLostCommand(
   if (lost?.CommandId) await waitForEnd(options, script, lost.CommandId, nodes)
 }
 
-const commentFor = ({ name }: Script<unknown>) => `rke2-action ${name}`
+const commentFor = ({ name, asksForKey }: Sent<unknown>) => `rke2-action ${asksForKey ? 'node-key' : name}`
 
 /** Every script can run twice, but not all of them twice at once. A user's command runs only once, because the node knows its id. */
 async function send(
   options: RunOptions,
-  script: Script<unknown>,
+  script: Sent<unknown>,
+  line: string,
   nodes: readonly NodeAddress[],
 ): Promise<string> {
   const command = new SendCommandCommand({
     DocumentName: 'AWS-RunShellScript',
     InstanceIds: nodes.map((node) => node.instanceId),
-    Parameters: { commands: [commandLine(script)], executionTimeout: [String(script.timeoutSeconds)] },
+    Parameters: { commands: [line], executionTimeout: [String(script.timeoutSeconds)] },
     TimeoutSeconds: isHurried(options) ? Math.max(30, Math.ceil(options.timeout ?? 0)) : DELIVERY_SECONDS,
     // By default Run Command does not start the script on further nodes after the first failure.
     MaxErrors: '100%',

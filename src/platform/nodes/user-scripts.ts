@@ -21,7 +21,7 @@ export interface CommandRequest {
   readonly timeoutSeconds: number
   /** How much is kept of the end of stdout, and of stderr. */
   readonly outputBytes: number
-  /** Whether stdin is a pipe, which stays open until `decryptInput` has run. Otherwise it is /dev/null. */
+  /** Whether stdin is a pipe, which stays open until `joinInput` has run. Otherwise it is /dev/null. */
   readonly hasInput?: boolean
   /** Whether the node has answered this request before. It then starts nothing, even if it has lost all traces of the command. */
   readonly hasStarted?: boolean

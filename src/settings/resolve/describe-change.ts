@@ -1,13 +1,11 @@
-import { findSecrets } from '../../decisions/values/find-secrets.ts'
 import { isObject } from '../../decisions/values/yaml-object.ts'
 import { durationText, isDuration, isSame, UNKNOWN } from '../stored/kept-settings.ts'
+import { findEntry } from '../table/inputs.ts'
 
-/** `1 → 2`, or `adds debug; removes kubelet-arg`. Values of files are left out, as they may be confidential. */
+/** `1 → 2`, or `adds debug; removes kubelet-arg`. Values of files, scripts and URLs are left out, as they may be secret. */
 export function describeChange(name: string, before: unknown, after: unknown): string {
-  // A cluster may have stored a secret, which an input can’t have.
-  if (findSecrets(before).length) return 'replaces a value that had a secret'
   const next = keysOf(after)
-  if (!next) return `${after}`.includes('\n') ? 'changes' : `${shown(name, before)} → ${shown(name, after)}`
+  if (!next) return findEntry(name)?.isFreeText ? 'changes' : `${shown(name, before)} → ${shown(name, after)}`
   const all = differences(keysOf(before) ?? new Map(), next)
   const parts = VERBS.flatMap((verb) => {
     const paths = all.filter((one) => one.verb === verb).map(({ path }) => path)
@@ -47,6 +45,4 @@ function keysOf(value: unknown): Keys | undefined {
 }
 
 const shown = (name: string, value: unknown): string =>
-  value === UNKNOWN
-    ? 'unknown'
-    : `${isDuration(name, value) ? durationText(value) : (value ?? '')}`.split('\n')[0] || 'none'
+  value === UNKNOWN ? 'unknown' : `${isDuration(name, value) ? durationText(value) : (value ?? '')}` || 'none'

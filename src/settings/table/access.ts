@@ -110,6 +110,7 @@ export const accessSettings = {
     schema: httpUrl.prefault('https://checkip.amazonaws.com'),
     description: 'URL that returns this machine’s public IPv4 address, for `runner` in `allowed-cidrs`.',
     only: { machines: 'ec2' },
+    isFreeText: true,
     onChange: 'applied',
     unset: 'its-default',
     inRestore: OF_THE_CLIENTS,

@@ -133,7 +133,8 @@ export const machineSettings = {
   },
   'tailscale-key': {
     schema: text(
-      /^\/?[\w.-]+(\/[\w.-]+)*$/,
+      // The name goes into the nodes' IAM policy, and a key of Tailscale or Headscale has the form of a name.
+      /^(?![th]skey-)\/?[\w.-]+(\/[\w.-]+)*$/,
       'must be the name of a parameter in Parameter Store, such as /edge/tailscale-key, not the key itself',
       1011,
     ).optional(),
@@ -151,6 +152,7 @@ export const machineSettings = {
     schema: httpUrl.optional(),
     description: 'URL of your own Tailscale control server, such as Headscale.',
     only: { mesh: 'tailscale' },
+    isFreeText: true,
     onChange: {
       advice: 'existing machines stay logged in where they are. The change only applies to new machines',
     },
@@ -232,7 +234,8 @@ export const machineSettings = {
   'node-setup': {
     schema: setupScript.prefault(''),
     description:
-      'Script or script file to run as root on each node before RKE2 first starts. At most 16 KiB; `none` removes an earlier script. A script with a recognizable secret is refused, because Systems Manager keeps commands for 30 days.',
+      'Script or script file to run as root on each node before RKE2 first starts. At most 16 KiB; `none` removes an earlier script.',
+    isFreeText: true,
     // A new script reaches existing machines on which RKE2 has not started. setUpNodes warns about the others.
     onChange: 'applied',
     unset: 'none',

@@ -43,6 +43,7 @@ export const rke2Settings = {
   'channel-url': {
     schema: httpUrl.prefault('https://update.rke2.io/v1-release/channels'),
     description: 'URL of RKE2’s release channels.',
+    isFreeText: true,
     onChange: 'applied',
     unset: 'its-default',
     inRestore: OF_THE_SITE,
@@ -52,6 +53,7 @@ export const rke2Settings = {
   'artifact-url': {
     schema: httpUrl.prefault(RELEASES),
     description: 'Base URL from which nodes download RKE2, as <version>/<file>.',
+    isFreeText: true,
     onChange: 'applied',
     unset: 'its-default',
     inRestore: ALWAYS,
@@ -134,6 +136,7 @@ export const rke2Settings = {
     schema: registriesInput.prefault(''),
     readScalar: registriesScalar,
     description: 'RKE2’s registries.yaml, with mirrors and passwords, as YAML or a file path.',
+    isFreeText: true,
     onChange: {
       advice:
         'only nodes that join from now on get the new file. On existing nodes, edit /etc/rancher/rke2/registries.yaml, and then run upgrade with restart: true',
@@ -149,6 +152,7 @@ export const rke2Settings = {
     schema: auditPolicy.prefault(''),
     readScalar: auditScalar,
     description: 'Kubernetes audit policy, as YAML or a file path.',
+    isFreeText: true,
     onChange: RESTART,
     unset: 'none',
     inRestore: ALWAYS,
@@ -160,6 +164,7 @@ export const rke2Settings = {
     readScalar: admissionScalar,
     description:
       'Pod Security Standard for unlabelled namespaces: `privileged`, `baseline` or `restricted`. Also takes an admission configuration, as YAML or a file path. Default: `privileged`, or `restricted` with RKE2’s CIS profile.',
+    isFreeText: true,
     onChange: {
       advice:
         'create a new cluster, or set it per namespace with kubectl label namespace NAME pod-security.kubernetes.io/enforce=baseline',

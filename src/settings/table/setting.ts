@@ -44,6 +44,8 @@ interface Entry extends HelpFields {
   readonly readScalar?: ScalarReader
   /** For action.yml, the docs and `--help`. */
   readonly description: string
+  /** Whether its value is a script, a file or a URL, any of which may hold a secret. Messages then only say that it changes. */
+  readonly isFreeText?: true
   /** What the cluster must have. Without it the setting has no effect, and is an error. */
   readonly only?: Partial<ChosenMachines>
   /** The ids of the actions that accept it, and `local` for that command. The root action and `plan` have every setting. */

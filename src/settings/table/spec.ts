@@ -7,7 +7,6 @@ import { type YamlObject, yamlObject } from '../../decisions/values/yaml-object.
 import { unsetByNone, withoutNone } from '../../runtime/inputs.ts'
 import { agentsBesideGroups } from '../resolve/group-changes.ts'
 import { moveRke2Settings } from '../validate/move-rke2-settings.ts'
-import { secretFaults } from '../validate/secret-faults.ts'
 import { validateCombinations } from '../validate/setting-combinations.ts'
 import { agentsIn } from '../values/agent-groups.ts'
 import { hostPortsOf, nodePortOf } from '../values/exposed-ports.ts'
@@ -95,7 +94,6 @@ export function validateSettings(
       ...config.faults,
       ...faults,
       ...agentsBesideGroups(moved),
-      ...secretFaults(moved),
       ...validateCombinations({ ...validIn(assumed), ...moved }),
     ],
     overridden: Object.keys(inFile).filter(

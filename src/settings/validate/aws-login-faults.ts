@@ -34,11 +34,12 @@ function snapshotFaults(
   if (servers['etcd-s3-config-secret']) return []
   if (String(enabled) === 'true' && !bucket)
     return [['etcd-s3', 'needs a bucket. Set etcd-s3-bucket and etcd-s3-region, or etcd-s3-config-secret']]
+  if (servers['etcd-s3-access-key']) return []
   if (!bucket || !endpoint || !isStandard || isAwsHost(hostOf(String(endpoint)))) return []
   return [
     [
       'etcd-s3-endpoint',
-      `is ${endpoint}, which doesn’t accept the machines’ IAM role. Put all S3 settings into a Kubernetes Secret, and name it in etcd-s3-config-secret`,
+      `is ${endpoint}, which doesn’t accept the machines’ IAM role. Set etcd-s3-access-key and etcd-s3-secret-key. Or put all S3 settings into a Kubernetes Secret, and name it in etcd-s3-config-secret`,
     ],
   ]
 }

@@ -126,10 +126,6 @@ function objectFault(value: YamlObject, charts: readonly string[]): string[] {
     return ['an object has no apiVersion or no kind. Both are required']
   if (kind === 'List') return []
   if (typeof name !== 'string') return [`a ${kind} has no metadata.name. Indent name under metadata`]
-  if (kind === 'Secret' && apiVersion === 'v1')
-    return [
-      `the Secret ${name} would be readable in the Run Command history. Create it with kubectl afterwards`,
-    ]
   return kind === 'HelmChartConfig' ? chartConfigFault(name, value, charts) : []
 }
 

@@ -43,7 +43,6 @@ const REFUSED = [
   ],
   ['embedded-registry: true', 'needs port 5001 between nodes. Add 5001 to ports-between-nodes'],
   ['cluster-reset: true', '"cluster-reset" can’t be set: it is for repairing'],
-  ['etcd-s3-secret-key: abc', 'name a Secret with all S3 settings in etcd-s3-config-secret'],
   ['kube-proxy-arg: [proxy-mode=ipvs]', '"kube-proxy-arg" can’t be set: Cilium replaces kube-proxy'],
   // Wrong values.
   ['cni: canal', '"cni" must be cilium or [multus, cilium], or left out: rke2-action installs Cilium'],
@@ -77,7 +76,7 @@ const REFUSED = [
   ['disable: metrics-server', 'has metrics-server, which is called rke2-metrics-server in RKE2'],
   ['disable: [rke2-ingres-nginx]', 'is not an RKE2 component: did you mean "rke2-ingress-nginx"?'],
   ['etcd-snapshot-schedule-cron: every day', 'RKE2 can’t read: use five fields, such as 0 */6 * * *'],
-  ['kubelet-arg: ["max-pods: 200"]', 'has "max-pods: 200", which is not an argument: use name=value'],
+  ['kubelet-arg: ["max-pods: 200"]', 'has "max-pods: …", which is not an argument: use name=value'],
   ['control-plane-resource-requests: [etcd=1Gi]', 'write it as in etcd-cpu=500m or etcd-memory=1Gi'],
   ['secrets-encryption-provider: aes', '"secrets-encryption-provider" must be aescbc or secretbox'],
   ['etcd-s3-bucket-lookup-type: host', '"etcd-s3-bucket-lookup-type" must be auto, dns or path'],

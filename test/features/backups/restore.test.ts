@@ -93,7 +93,7 @@ test('a restored cluster has the settings of the original, but not RKE2’s own 
 
 test('the script of a restore gets every setting that its parts require', () => {
   const node = { instanceId: 'i-1', name: 's1', privateIp: '10.0.0.1' }
-  const options = { node, config: '', tokenParameter: 't', registriesParameter: '', sha256: 'a' }
+  const options = { node, config: '', tokenParameter: 't', sha256: 'a' }
   const { body, settings } = restoreSnapshot(options)
   const required = body.match(/(?<=^: .*\$\{)\w+(?=:?\?)/gm) ?? []
   expect(required.filter((name) => !(name in settings))).toEqual(['AWS_SSM_INSTANCE_ID'])

@@ -11,7 +11,6 @@ import { addWholeLogs } from '../../../src/features/diagnosis/logs.ts'
 import type { NodeRunner } from '../../../src/platform/nodes/node-runner.ts'
 import { outcomeOf } from '../../../src/platform/nodes/outcome.ts'
 import { silentLog } from '../../../src/runtime/log.ts'
-import { withEncryptedPart } from '../../simulator/nodes/encrypt-part.ts'
 
 const machine = (name: string, role: ClusterNode['role']): ClusterNode => ({
   instanceId: `i-${name}`,
@@ -40,9 +39,7 @@ const runnerWith = (
       return outcomeOf(script, node, {
         status: files ? 'Success' : 'Failed',
         exitCode: files ? 0 : 1,
-        output: files
-          ? JSON.stringify(withEncryptedPart({ parts: 1, part, end: true }, script.settings['PART_KEY']))
-          : 'no space left on device',
+        output: files ? JSON.stringify({ parts: 1, part, end: true }) : 'no space left on device',
       })
     }),
 })

@@ -10,7 +10,6 @@ import { verifyOptions } from '../../../src/actions/verify-ha/verify-inputs.ts'
 import { parseInputs } from '../../../src/runtime/inputs.ts'
 import { aCluster } from '../../actions/verify-ha/checks/a-cluster.ts'
 import { healthy } from '../../actions/verify-ha/checks/a-context.ts'
-import { withEncryptedPart } from '../../simulator/nodes/encrypt-part.ts'
 import { packedFile } from '../../simulator/nodes/script.ts'
 import { podOf } from '../diagnosis/a-diagnosis-input.ts'
 import { aShop, type Shop } from '../diagnosis/a-shop.ts'
@@ -61,7 +60,7 @@ async function drill(
       fails: failsAt(start + at * 100, at),
     }))
   const own = {
-    'read-workloads': ({ PART_KEY }) => withEncryptedPart(packedFile(JSON.stringify(input)), PART_KEY),
+    'read-workloads': () => packedFile(JSON.stringify(input)),
     'read-links': () => packedFile(JSON.stringify(links)),
     'await-parts': () => ({ missing: [] }),
     'service-address': () => ({ address: '10.43.0.20', end: true }),

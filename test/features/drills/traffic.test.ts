@@ -121,7 +121,7 @@ test.each([
 
 test.each([
   [{ probe: 'shop/health' }, 'probe: must be a URL', scale],
-  [{ probe: 'http://me:secret@shop/' }, 'probe: must have no user, password or token', scale],
+  [{ probe: 'http://me:secret@shop/' }, 'probe: must have no user or password', scale],
   [{ 'max-failed-probes': '0' }, 'max-failed-probes: needs probe', scale],
   [{ 'max-write-latency': '5' }, 'must be a number with ms', scale],
   [{ probe: 'http://shop/' }, 'probe: only applies during drills', verifyHa],
@@ -180,6 +180,6 @@ test('a drill requests the application from two nodes that stay, fails above a l
 
 test('nothing is broken if the application does not answer before', async () => {
   const { drill, power } = await drillWithProbe(new Error('status 404'))
-  expect(drill?.detail).toMatch(/^not started: probe: http:\/\/shop\/ did not respond.*status 404/)
+  expect(drill?.detail).toMatch(/^not started: probe: http:\/\/shop did not respond.*status 404/)
   expect(power.cut).toBe(0)
 })

@@ -1,4 +1,4 @@
-import { generateKeyPairSync, randomBytes } from 'node:crypto'
+import { randomBytes } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { PassThrough } from 'node:stream'
 import { gzipSync } from 'node:zlib'
@@ -48,7 +48,7 @@ test('output comes by node, with the highest exit code, and nothing else is chan
   const requests = scripts.map(({ settings }) => requestOf(settings))
   expect(requests[0].arguments).toEqual(['ls', 'a b', ''])
   expect(new Set(requests.map(({ id }) => id)).size).toBe(1)
-  expect(calls.filter((call) => !/^(Describe|List|SendCommand exec)/.test(call))).toEqual([])
+  expect(calls.filter((call) => !/^(Describe|List|SendCommand (node-key|exec))/.test(call))).toEqual([])
 })
 
 test('the long output of one named node comes whole, without its name', async () => {
@@ -96,19 +96,14 @@ test('2 MB from each of several nodes arrive whole', async () => {
 })
 
 describe('stdin', () => {
-  const key = generateKeyPairSync('rsa', { modulusLength: 2048 }).publicKey.export({
-    type: 'spki',
-    format: 'pem',
-  })
   const received = new Set<string>()
   const line = 'exec shop --on agents -- cp /dev/stdin x'
   const namesOf = ({ scripts }) => [...new Set(scripts.map(({ name }) => name))]
   beforeEach(() => {
     received.clear()
     Object.assign(played.account.scripts, {
-      'create-input-key': () => ({ key }),
       'write-input-part': () => ({}),
-      'decrypt-input': ({ machine }) => received.add(nodeName(machine)) && {},
+      'join-input': ({ machine }) => received.add(nodeName(machine)) && {},
     })
     answer((name) => (received.has(name) ? { readInput: true } : undefined))
     stdin = new PassThrough()
@@ -118,7 +113,7 @@ describe('stdin', () => {
     stdin.end('text')
     const result = await played.run(line)
     expect(result).toMatchObject({ exitCode: 0, text: '' })
-    expect(namesOf(result)).toEqual(['create-input-key', 'write-input-part', 'decrypt-input', 'exec'])
+    expect(namesOf(result)).toEqual(['write-input-part', 'join-input', 'exec'])
     expect(requestOf(result.scripts.at(-1).settings).hasInput).toBe(true)
   })
 
@@ -127,7 +122,7 @@ describe('stdin', () => {
     played.time.after(45_000, () => pipe.end('text'))
     const result = await played.run(line)
     expect(result).toMatchObject({ exitCode: 0, text: expect.stringContaining('stdin is still open') })
-    expect(namesOf(result)).toEqual(['exec', 'create-input-key', 'write-input-part', 'decrypt-input'])
+    expect(namesOf(result)).toEqual(['exec', 'write-input-part', 'join-input'])
   })
 
   test('that is idle holds nothing up', async () => {
@@ -155,9 +150,8 @@ describe('stdin', () => {
   })
 
   test('that one node does not get starts the command on none', async () => {
-    played.account.scripts['create-input-key'] = ({ machine }) => ({
-      key: nodeName(machine) === 'shop-agent-2' ? 'no key' : key,
-    })
+    played.account.scripts['write-input-part'] = ({ machine }) =>
+      nodeName(machine) === 'shop-agent-2' ? 'no answer' : {}
     stdin.end('text')
     const result = await played.run(line)
     expect(result).toMatchObject({ exitCode: 1, text: expect.stringContaining('shop-agent-2') })

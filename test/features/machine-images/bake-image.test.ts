@@ -41,7 +41,7 @@ test('an image is made, nothing else is left, and new machines start from it', a
     'rke2-version': VERSION,
     'expires-at': expect.stringMatching(/^20\d\d-/),
   })
-  expect(sent.map(({ name }) => name)).toEqual(['ready', 'install-rke2', 'forget-machine'])
+  expect(sent.map(({ name }) => name)).toEqual(['ready', 'fetch-rke2', 'install-rke2', 'forget-machine'])
   await endJob(io, { ended: true })
   expect(standing(world)).toEqual([])
   await provisionNodes.run(context)
@@ -57,7 +57,13 @@ test('import: true makes another image beside one with archives, and the newest 
 
   const { io, outputs } = stepIo()
   await runBakeImage(inputs({ import: 'true' }), io)
-  expect(sent.map(({ name }) => name)).toEqual(['ready', 'install-rke2', 'import-images', 'forget-machine'])
+  expect(sent.map(({ name }) => name)).toEqual([
+    'ready',
+    'fetch-rke2',
+    'install-rke2',
+    'import-images',
+    'forget-machine',
+  ])
   expect(world.images.size).toBe(2)
   await runBakeImage(inputs({ import: 'true' }), stepIo().io)
   expect(world.images.size).toBe(2)

@@ -7,6 +7,9 @@ import { systemClock } from '../../../src/runtime/clock.ts'
 import { hurriedClock } from '../../simulator/virtual-time.ts'
 import { answering } from '../aws/model/answering.ts'
 
+// These mocks have no keys. node-keys.test.ts has the encrypted way.
+const plain = () => ({ ...ready(), isPublic: true })
+
 /** A Run Command that has finished at the first poll. Counts calls by operation. */
 function countingSsm() {
   const calls: Record<string, number> = {}
@@ -52,15 +55,15 @@ test.each([
     name: `n-${at}`,
   }))
   const { signal } = new AbortController()
-  const outcomes = await ssmRunner({ ssm, clock: systemClock, signal }).run(ready(), nodes)
+  const outcomes = await ssmRunner({ ssm, clock: systemClock, signal }).run(plain(), nodes)
   expect(outcomes.map(({ node, ok }) => [node.name, ok])).toEqual(nodes.map(({ name }) => [name, true]))
   expect(calls).toEqual({ SendCommand: commands, ListCommandInvocations: commands })
 })
 
 test('after a cancellation, only a script that cleans up still runs', async () => {
   const runner = ssmRunner({ ssm: countingSsm().ssm, clock: systemClock, signal: AbortSignal.abort() })
-  await expect(runner.run(ready(), [node])).rejects.toThrow('aborted')
-  expect(await runner.run({ ...ready(), isCleanup: true }, [node])).toMatchObject([{ ok: true }])
+  await expect(runner.run(plain(), [node])).rejects.toThrow('aborted')
+  expect(await runner.run({ ...plain(), isCleanup: true }, [node])).toMatchObject([{ ok: true }])
 })
 
 const answer = JSON.stringify({ arch: 'x86_64', os: 'Ubuntu', kernel: '6.8' })
@@ -86,7 +89,7 @@ interface Script {
 }
 
 /** Runs a script on one node, with these results of the API. */
-async function runWith(script: Script, sent = ready()) {
+async function runWith(script: Script, sent = plain()) {
   const calls: string[] = []
   const requests: Required<Script> = {
     SendCommand: [{ Command: { CommandId: COMMAND } }],
@@ -194,7 +197,7 @@ test('a script is sent again if the agent’s worker has crashed, three times in
 
 test('a script that has failed by itself is not sent again, and neither is the outage of a drill', async () => {
   expect(countSent(await runWith({ ListCommandInvocations: [[ended('Failed', 1, 'no')]] }))).toBe(1)
-  const outage = { ...ready(), causesOutage: true }
+  const outage = { ...plain(), causesOutage: true }
   expect(countSent(await runWith({ ListCommandInvocations: [[ended('Failed', 1, lost)]] }, outage))).toBe(1)
 })
 

@@ -22,7 +22,6 @@ import { UserError } from '../../../src/runtime/errors.ts'
 import { createLog } from '../../../src/runtime/log.ts'
 import { formatNames } from '../../../src/runtime/name-ranges.ts'
 import { saveEnv } from '../../save-env.mjs'
-import { withEncryptedPart } from '../../simulator/nodes/encrypt-part.ts'
 import { answering } from '../aws/model/answering.ts'
 
 // What a compromised node can return.
@@ -31,8 +30,7 @@ const node = { instanceId: 'i-1', name: 'demo-agent-1' }
 const answered = (script, answer, by = node) =>
   outcomeOf(script, by, { status: 'Success', exitCode: 0, output: JSON.stringify(answer) })
 const runnerOf = (answer) => ({
-  run: async (script, nodes) =>
-    nodes.map((one) => answered(script, withEncryptedPart(answer, script.settings['PART_KEY']), one)),
+  run: async (script, nodes) => nodes.map((one) => answered(script, answer, one)),
 })
 const packed = (text) => gzipSync(text).toString('base64')
 const CLEAR = '\u001b[2J\u0008'

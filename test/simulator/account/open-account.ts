@@ -12,11 +12,11 @@ import { createWorld, type WorldOptions } from '../../../local-cloud/src/simulat
 import type { Clock } from '../../../src/runtime/clock.ts'
 import type { DirectCloud } from '../direct-calls.ts'
 import { allScripts } from '../nodes/all-scripts.ts'
-import { withEncryptedPart } from '../nodes/encrypt-part.ts'
 import { converge } from '../nodes/kubernetes.ts'
-import type { Fleet } from '../nodes/machine.ts'
+import type { Fleet, Machine } from '../nodes/machine.ts'
+import { openCommand } from '../nodes/open-command.ts'
 import { AGENT_CRASH, type OnMachine, type Scripts, scriptFailure } from '../nodes/script.ts'
-import { scriptOf, settingsOf, unsetIn } from '../nodes/script-settings.ts'
+import { settingsOf, unsetIn } from '../nodes/script-settings.ts'
 import type { Request, Response } from '../process/current.ts'
 import { answerIfS3 } from './bucket.ts'
 import { answerOthers } from './internet.ts'
@@ -38,6 +38,8 @@ export interface AccountOptions extends Partial<Pick<WorldOptions, 'speed' | 'on
 
 // AWS takes a tenth of a second for a launch, so a run asks once or twice.
 const SPEED = 100
+
+const WORKER_LOST = 'document process failed unexpectedly'
 
 const outputOf = (answer: unknown) =>
   Buffer.isBuffer(answer) ? String(answer) : `${JSON.stringify(answer)}\n`
@@ -103,12 +105,19 @@ export function openAccount(clock: Clock, { hasTimers = true, ...options }: Acco
   const convergeAfter = (script: string) => /^(ready|await-|check-)/.test(script) || converge(fleet)
 
   const runScript: Answer = ({ instanceId, comment, commands }) => {
-    const name = comment.replace('rke2-action ', '')
-    const text = scriptOf(commands[0] ?? '')
-    const settings = settingsOf(text)
     const machine = fleet.machines[instanceId]
+    if (!machine?.isOn) return { exitCode: 1, stdout: WORKER_LOST }
+    const opened = openCommand(machine, commands[0] ?? '')
+    if ('key' in opened) return { exitCode: 0, stdout: opened.key }
+    const { exitCode, stdout } = runOn(machine, comment.replace('rke2-action ', ''), opened.text)
+    // The agent itself reports a lost worker.
+    return { exitCode, stdout: stdout.startsWith(WORKER_LOST) ? stdout : opened.print(stdout) }
+  }
+
+  function runOn(machine: Machine, name: string, text: string) {
+    const { instanceId } = machine
+    const settings = settingsOf(text)
     try {
-      if (!machine?.isOn) throw scriptFailure('document process failed unexpectedly')
       sent.push({ name, instanceId, settings })
       const script = scripts[name]
       if (!script) throw new Error(`fake machines don’t know the script ${name}`)
@@ -128,7 +137,7 @@ export function openAccount(clock: Clock, { hasTimers = true, ...options }: Acco
         writeParameter: (...given) => writeParameter(instanceId, ...given),
       })
       convergeAfter(name)
-      return { exitCode: 0, stdout: outputOf(withEncryptedPart(answer, settings['PART_KEY'])) }
+      return { exitCode: 0, stdout: outputOf(answer) }
     } catch (error) {
       if (error === AGENT_CRASH) throw error
       if (!error.exitCode) errors.push(error)

@@ -16,6 +16,7 @@ import {
   startRke2,
   startTimer,
 } from '../nodes/machine.ts'
+import { forgetKey } from '../nodes/open-command.ts'
 import { settingsOf } from '../nodes/script-settings.ts'
 
 /** boot.sh, with install.sh or adapt-copy.sh */
@@ -65,6 +66,7 @@ export function poweredMachines(world: World, fleet: Fleet, answer: Answer, hasT
     const machine = fleet.machines[instanceId]
     if (!machine) return
     machine.isOn = true
+    forgetKey(machine)
     if (machine.disk.timer.enabled) startTimer(machine, world.clock.now())
     if (machine.disk.paused === instanceId) resume(machine, world.clock.now())
     else if (machine.disk.enabled) startRke2(machine)

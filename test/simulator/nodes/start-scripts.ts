@@ -1,4 +1,4 @@
-import { createHash, publicEncrypt } from 'node:crypto'
+import { createHash } from 'node:crypto'
 import { gzipSync } from 'node:zlib'
 import { parse } from 'yaml'
 import { storedKubeconfig } from '../../decisions/state/stored-kubeconfig.ts'
@@ -138,11 +138,9 @@ export const startScripts: Scripts = {
     machine.disk.published = published
     return { fresh }
   },
-  'server-tokens'({ fleet, machine, settings }) {
+  'server-tokens'({ fleet, machine }) {
     const { token = '', agentToken = token } = (machine.disk.member && datastoreOf(fleet, machine)) || {}
-    const encrypt = (text: string) =>
-      text && publicEncrypt(settings['PUBLIC_KEY'], Buffer.from(text)).toString('base64')
-    return { token: encrypt(token), agentToken: encrypt(agentToken) }
+    return { token: btoa(token), agentToken: btoa(agentToken) }
   },
   'find-records': ({ machine: { disk } }) => ({
     hasPublished: Boolean(disk.published),

@@ -23,7 +23,7 @@ def find_outdated(pod: kube.Object) -> list[kube.Object]:
     """Its containers that have started from another build. A loaded image has no digest, so their imageID would be its ID."""
     if pod.get('status', {}).get('phase') in ('Succeeded', 'Failed'):
         return []
-    started = {one['name']: one.get('imageID') for one in kube.container_statuses(pod)}
+    started = {one['name']: one.get('imageID', '') for one in kube.container_statuses(pod)}
     containers = [*pod['spec'].get('initContainers', []), *pod['spec']['containers']]
     return [
         one

@@ -122,7 +122,7 @@ if [ -e "$OWN_DATA/nm-cloud-setup" ]; then systemctl enable --now nm-cloud-setup
 # Packed logs, see pack-files.sh, and the sockets of recorders, which end without them.
 rm -f /dev/shm/rke2-action-*.{gz,sock} /run/rke2-action-*.gz
 # What scripts keep in memory while the disk is full.
-rm -rf /run/rke2-action/exec /run/rke2-action.log
+rm -rf /run/rke2-action/exec /run/rke2-action.{key,log}
 rmdir /run/rke2-action 2>/dev/null || true
 # Written for `profile: cis`. The kernel keeps the settings until the next boot.
 rm -f /etc/sysctl.d/90-rke2-action-cis.conf

@@ -14,7 +14,7 @@ architecture() {
 
 fetch() {
   local cause
-  cause=$(download "$1" "$2") || fail "cannot download $1: $cause"
+  cause=$(download "$1" "$2") || fail "cannot download $(shown_url "$1"): $cause"
 }
 
 # Without these images the first start would pull about 1.2 GB from a registry.

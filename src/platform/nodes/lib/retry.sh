@@ -10,14 +10,18 @@ retry() {
   done
 }
 
+# A URL without its login and its folders, which may be secret.
+shown_url() { sed -E 's|//([^/]*@)?([^/]*)/.+/|//\2/…/|' <<<"$1"; }
+
 # download URL FILE: prints the cause if it fails. curl's own --retry gives up after a reset or a partial transfer.
+# The URL is not an argument, which every user of the machine could read.
 download() {
   local url=$1 file=$2 attempt code output status cause asked pause
   rm -f "$file.part"
   for ((attempt = 1; ; attempt++)); do
     code=0
     output=$(curl -fsSL --connect-timeout 10 --speed-limit 1 --speed-time 30 --max-time 900 -C - -D - -w '\n%{http_code}' \
-      -o "$file.part" "$url" 2>&1) || code=$?
+      -o "$file.part" -K - 2>&1 <<<"url = $url") || code=$?
     ((code)) || break
     status=${output##*$'\n'}
     cause=$(grep -m 1 '^curl: ' <<<"$output" || echo "$output")
@@ -34,7 +38,7 @@ download() {
     asked=$(tr -d '\r' <<<"$output" | sed -n 's/^retry-after: *0*\([0-9]\{1,9\}\)$/\1/Ip' | tail -n 1)
     pause=$((2 ** (attempt - 1)))
     if ((asked > pause)); then pause=$((asked < 60 ? asked : 60)); fi
-    echo "$url: $cause; retrying in $pause s" >&2
+    echo "$(shown_url "$url"): $cause; retrying in $pause s" >&2
     sleep "$pause"
   done
   mv "$file.part" "$file"

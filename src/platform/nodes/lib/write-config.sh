@@ -25,11 +25,8 @@ REGISTRIES_FILE=$(dirname "$CONFIG_FILE")/registries.yaml
 
 # These functions write to FILE.new. place_config gives the files their names.
 write_registries() {
-  local text
   rm -f "$REGISTRIES_FILE.new"
-  [ -n "${REGISTRIES_PARAMETER:-}" ] || return 0
-  text=$(parameter_store get "$REGISTRIES_PARAMETER") || fail "cannot read parameter $REGISTRIES_PARAMETER: $text"
-  printf '%s\n' "$text" >"$REGISTRIES_FILE.new"
+  if [ -n "${REGISTRIES:-}" ]; then printf '%s\n' "${REGISTRIES%$'\n'}" >"$REGISTRIES_FILE.new"; fi
 }
 
 write_config() {

@@ -3,7 +3,7 @@ import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { join } from 'node:path'
 import { gunzipSync } from 'node:zlib'
 import { expect, test } from '@jest/globals'
-import { decryptInput, encryptInput, writeInputPart } from '../../../../src/features/exec/input-scripts.ts'
+import { splitInput, writeInputPart } from '../../../../src/features/exec/input-scripts.ts'
 import { sendInput } from '../../../../src/features/exec/send-input.ts'
 import type { Script } from '../../../../src/platform/nodes/node-runner.ts'
 import { commandLine } from '../../../../src/platform/nodes/script.ts'
@@ -58,7 +58,7 @@ function commandOf(script: string, machine = createMachine()) {
   return { machine, directory, sent, send, result, begin }
 }
 
-test('binary input of more than a pipe holds comes back unchanged, and neither it nor its key stays on the node', async () => {
+test('binary input of more than a pipe holds comes back unchanged, and does not stay on the node', async () => {
   const bytes = Buffer.concat([randomBytes(35_000), Buffer.alloc(200_000, '\r\n\0')])
   const { send, result, directory } = commandOf('cp /dev/stdin /dev/stdout; printf é >&2')
   await send(bytes)
@@ -68,16 +68,13 @@ test('binary input of more than a pipe holds comes back unchanged, and neither i
   expect(readdirSync(directory).filter((name) => /^(key|part|input$)/.test(name))).toEqual([])
 })
 
-test('a command waits for late input, which is in no parameter and no log', async () => {
-  const { machine, begin, send, sent, result } = commandOf('echo ran >"$FAKE/calls"; cat >"$FAKE/copy"')
+test('a command waits for late input, which is in no log', async () => {
+  const { machine, begin, send, result } = commandOf('echo ran >"$FAKE/calls"; cat >"$FAKE/copy"')
   begin()
   await send(Buffer.from('hunter2'))
   expect(result()).toMatchObject({ code: 0, readInput: true })
   expect(readFileSync(join(machine.home, 'copy'), 'utf8')).toBe('hunter2')
-  expect(
-    JSON.stringify(sent.map(({ settings }) => settings)) + machine.read('/var/log/rke2-action.log'),
-  ).not.toContain('hunter2')
-  expect(Buffer.from(sent[1].settings.DATA, 'base64').toString('latin1')).toMatch(/^Salted__(?!.*hunter2)/s)
+  expect(machine.read('/var/log/rke2-action.log')).not.toContain('hunter2')
 })
 
 test('a command that reads nothing ends without its input, which is then deleted', async () => {
@@ -89,7 +86,7 @@ test('a command that reads nothing ends without its input, which is then deleted
 
 test('input with a missing part is not passed on', async () => {
   const { send, directory } = commandOf('cat')
-  const lose = ({ name }: Script<unknown>) => name === 'decrypt-input' && rmSync(join(directory, 'part-1'))
+  const lose = ({ name }: Script<unknown>) => name === 'join-input' && rmSync(join(directory, 'part-1'))
   await expect(send(randomBytes(35_000), lose)).rejects.toFailWith('node-failed', 'demo-agent-1')
   expect(readdirSync(directory)).not.toContain('input')
 })
@@ -103,12 +100,7 @@ test('kubectl, ctr and crictl are RKE2’s, whatever else the machine has', () =
   expect(commandOf(tools.join(';'), machine).result().stdout).toBe('kubectl\nctr\ncrictl\n')
 })
 
-test('a part, and the passwords of 50 nodes, fit into a command', () => {
-  const [part] = encryptInput(randomBytes(100_000)).parts
-  const nodes = Array(50).fill({
-    instanceId: 'mi-0aaaaaaaaaaaaaaaa',
-    password: randomBytes(256).toString('base64'),
-  })
-  for (const script of [writeInputPart(randomUUID(), 999, part), decryptInput(randomUUID(), 999, nodes)])
-    expect(() => commandLine(script)).not.toThrow()
+test('a part fits into a command', () => {
+  const [part] = splitInput(randomBytes(100_000))
+  expect(() => commandLine(writeInputPart(randomUUID(), 999, part))).not.toThrow()
 })

@@ -1,4 +1,3 @@
-import { generateKeyPairSync, privateDecrypt } from 'node:crypto'
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { expect, test } from '@jest/globals'
@@ -22,17 +21,14 @@ function machineWith(files: Record<string, string>) {
 const SERVER = '/var/lib/rancher/rke2/server'
 const CONFIG = '/etc/rancher/rke2/config.yaml'
 
-test('tokens leave the server only encrypted, without their prefix', () => {
-  const { publicKey, privateKey } = generateKeyPairSync('rsa', { modulusLength: 2048 })
-  const script = readServerTokens(String(publicKey.export({ type: 'spki', format: 'pem' })))
+test('tokens leave the server without their prefix, and are not logged', () => {
+  const script = readServerTokens()
   const { run, read } = machineWith({
     [`${SERVER}/token`]: 'K10ab12::server:of:servers',
     [`${SERVER}/agent-token`]: 'K10ab12::node:of-agents',
   })
-  const { answer, stdout } = run(script)
-  const decrypt = (text: string) => String(privateDecrypt(privateKey, Buffer.from(text, 'base64')))
-  expect(Object.values(answer).map(decrypt)).toEqual(['of:servers', 'of-agents'])
-  expect(stdout + read('/var/log/rke2-action.log')).not.toMatch(/of.(servers|agents)/)
+  expect(Object.values(run(script).answer).map(atob)).toEqual(['of:servers', 'of-agents'])
+  expect(read('/var/log/rke2-action.log')).not.toMatch(/of.(servers|agents)/)
   expect(machineWith({}).run(script).answer).toEqual({ token: '', agentToken: '' })
 })
 

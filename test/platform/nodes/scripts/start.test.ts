@@ -324,14 +324,13 @@ test('a parameter that can’t be read is an error with the reason', () => {
   expect(ran.stdout).toContain('cannot read parameter /rke2-action/pr-42/token: AccessDenied')
 })
 
-test('registries.yaml comes from Parameter Store before the start, and a new one restarts a starting node', () => {
+test('registries.yaml is written before the start, and a new one restarts a starting node', () => {
   const { run, read, disk, calls } = machine()
   run(join)
-  const registriesParameter = '/rke2-action/pr-42/registries'
-  expect(run(joinServer({ ...joining, registriesParameter })).answer).toEqual({ started: true })
-  expect(read('/etc/rancher/rke2/registries.yaml')).toBe(`${SECRET}\n`)
+  const registries = `password: ${SECRET}\n`
+  expect(run(joinServer({ ...joining, registries })).answer).toEqual({ started: true })
+  expect(read('/etc/rancher/rke2/registries.yaml')).toBe(registries)
   expect(statSync(disk('/etc/rancher/rke2/registries.yaml')).mode & 0o777).toBe(0o600)
-  expect(calls()).toContain(`python3 get ${registriesParameter}`)
   expect(calls().match(/systemctl restart --no-block rke2-server/g)).toHaveLength(1)
 })
 

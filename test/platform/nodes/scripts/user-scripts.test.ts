@@ -4,7 +4,6 @@ import { gunzipSync } from 'node:zlib'
 import { describe, expect, test } from '@jest/globals'
 import { parse } from 'yaml'
 import { MAX_SCRIPT_BYTES } from '../../../../src/decisions/values/script.ts'
-import { withEncryptedPart } from '../../../../src/platform/nodes/file-parts.ts'
 import { commandLine } from '../../../../src/platform/nodes/script.ts'
 import { execCommand, nodeSetup, stopCommand } from '../../../../src/platform/nodes/user-scripts.ts'
 import { createMachine } from './machine.ts'
@@ -47,14 +46,6 @@ const untilAwaitedBy = (count: number) =>
   `until [ "$(ls "$FAKE" | grep -c ^waiting-)" = ${count} ]; do sleep 0.05; done`
 
 describe('exec', () => {
-  test('only the caller can read the output', () => {
-    const script = withEncryptedPart(execCommand(shell('echo hunter2'), 0))
-    const { answer } = createMachine().run(script)
-    const unpacked = ({ part }) => gunzipSync(Buffer.from(part, 'base64')).toString()
-    expect(() => unpacked(answer)).toThrow('incorrect header')
-    expect(unpacked(script.answer.parse(answer))).toContain('hunter2')
-  })
-
   test('arguments stay arguments', () => {
     const words = ['a b', '', '$HOME `id`', "it's", '{{ssm:x}}', 'one\r\ntwo', '*', 'é']
     const { stdout } = exec(createMachine(), requestOf(['printf', '[%s]', ...words]))
