@@ -7,7 +7,9 @@ test('a cluster without expose-cidrs keeps its port open to allowed-cidrs', asyn
   const { ok, world, machines } = await open('ec2')
   const rules = () => [...world.securityGroups.values()].flatMap((group) => group.rules)
   const [rulesBefore, ids] = [structuredClone(rules()), machines().map(({ instanceId }) => instanceId)]
-  expect(rulesBefore).toContainEqual(expect.objectContaining({ fromPort: 443, peer: { cidr: '203.0.113.0/24' } }))
+  expect(rulesBefore).toContainEqual(
+    expect.objectContaining({ fromPort: 443, peer: { cidr: '203.0.113.0/24' } }),
+  )
   for (const _ of ['migrates', 'reads what it has stored']) await ok('up shop --checks api')
   expect(rules()).toEqual(rulesBefore)
   expect(machines().map(({ instanceId }) => instanceId)).toEqual(ids)

@@ -101,7 +101,12 @@ const CONSOLE = 'ec2:GetConsoleOutput on ec2:*:*:instance/*'
 /** Permissions whose calls the flows don't make: quotas that Service Quotas doesn't have, machines outside EC2, marks of sweeps. */
 const NOT_REACHED: Readonly<Record<PolicyRole, readonly string[]>> = {
   // Only a cluster that exists has its parameters listed.
-  deploy: ['servicequotas:GetAWSDefaultServiceQuota on *', CONSOLE, 'ssm:DescribeParameters on *', ...SESSIONS],
+  deploy: [
+    'servicequotas:GetAWSDefaultServiceQuota on *',
+    CONSOLE,
+    'ssm:DescribeParameters on *',
+    ...SESSIONS,
+  ],
   network: [],
   backup: [],
   images: [],

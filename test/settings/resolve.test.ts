@@ -62,7 +62,7 @@ function besideOthers(name: string, holds: (others: object) => void) {
       const isValid = [some, { ...some, ...exampleOf(name) }].every((one) => !create(one).faults.length)
       return isValid ? some : needsOf(name)
     })
-  fc.assert(fc.property(others, holds), { seed: 1, numRuns: 6, examples: [[needsOf(name)]] })
+  void fc.assert(fc.property(others, holds), { seed: 1, numRuns: 6, examples: [[needsOf(name)]] })
 }
 
 describe.each(STORED)('%s', (name) => {

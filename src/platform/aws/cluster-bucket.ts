@@ -84,7 +84,9 @@ async function createTagged(
     if (!canFallBack(error, context.signal)) throw error
     await ignoreErrors(['NoSuchBucket'], deleteEmptyBucket(context, bucket)).catch((cause: unknown) =>
       context.log.warning(
-        withoutAwsCommands(`the empty bucket ${bucket.bucket} may lack its tags, and could not be deleted: ${describeFailedCall(cause)}. Run aws s3 rb s3://${bucket.bucket}`),
+        withoutAwsCommands(
+          `the empty bucket ${bucket.bucket} may lack its tags, and could not be deleted: ${describeFailedCall(cause)}. Run aws s3 rb s3://${bucket.bucket}`,
+        ),
       ),
     )
     throw error
