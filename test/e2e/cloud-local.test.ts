@@ -82,7 +82,7 @@ step('a step for AWS is refused', async () => {
 
 step('an upgrade to a release that the mirror lacks is refused', async () => {
   expect((await job.uses('upgrade', { 'rke2-version': 'v1.35.99+rke2r1' })).log).toContain(
-    `is not in ${runner.mirror}`,
+    `is not in the mirror at ${runner.mirror}`,
   )
 })
 
