@@ -99,8 +99,8 @@ test('a directory with releases, or of one release', async () => {
 
 test.each([
   ['v1.99', /^--rke2: there is no channel v1\.99/],
-  ['v1.35.9+rke2r1', /^--rke2: RKE2 v1\.35\.9\+rke2r1 is not in http/],
-  ['1.35.9-rke2r2', /^--rke2: RKE2 v1\.35\.9\+rke2r2 is not in http/],
+  ['v1.35.9+rke2r1', /^--rke2: RKE2 v1\.35\.9\+rke2r1 is not in the mirror at http/],
+  ['1.35.9-rke2r2', /^--rke2: RKE2 v1\.35\.9\+rke2r2 is not in the mirror at http/],
   ['v1.35.4-k3s1', /use v1\.35\.4\+rke2r1/],
   ['newest', /"newest" is not a version/],
   ['./nowhere', /the directory .* does not exist/],

@@ -89,10 +89,10 @@ test('a file with a wrong checksum is rejected, and downloaded again the next ti
   expect(machine.run(script()).answer).toEqual({ version: VERSION, fresh: true })
 })
 
-test('a version that the mirror does not have is an error with its URL', () => {
+test('a version that the mirror does not have is an error that names the file', () => {
   const ran = createMachine({ systemctl: FAKE_SYSTEMCTL }).run(script('file:///nowhere'))
   expect(ran.code).toBe(1)
-  expect(ran.stdout).toContain(`cannot download file:///nowhere/sha256sum-${architecture}.txt`)
+  expect(ran.stdout).toContain(`cannot download file:///…/sha256sum-${architecture}.txt`)
 })
 
 const NETWORKD = '/etc/systemd/networkd.conf.d/90-rke2-action.conf'
