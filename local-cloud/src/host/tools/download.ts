@@ -9,6 +9,7 @@ import { messageOf, UserError } from '../../../../src/runtime/errors.ts'
 import { explainTlsError } from '../../../../src/runtime/explain-tls-error.ts'
 import { publicAgent } from '../../../../src/runtime/proxy-agent.ts'
 import { assertAvailable, retryRequest } from '../../../../src/runtime/retry-request.ts'
+import { shownUrl } from '../../../../src/runtime/shown-url.ts'
 import { writeFault } from '../../../../src/runtime/write-fault.ts'
 import { sha256Of } from './sha256-of.ts'
 
@@ -43,7 +44,7 @@ export async function download({ url, file, sha256: expected, log }: Download): 
     return most > before
   }
   try {
-    await retryRequest(url, () => fetchRest(url, part, deadline, log), {
+    await retryRequest(shownUrl(url), () => fetchRest(url, part, deadline, log), {
       log,
       signal: deadline,
       hasProgressed,
@@ -51,7 +52,7 @@ export async function download({ url, file, sha256: expected, log }: Download): 
   } catch (cause) {
     if (cause instanceof UserError) throw cause
     const why = deadline.aborted ? `it took more than ${DEADLINE_MS / 60_000} minutes` : messageOf(cause)
-    throw new UserError(`can't download ${url}: ${why}`, {
+    throw new UserError(`can't download ${shownUrl(url)}: ${why}`, {
       hint: `Run the command again to resume: ${megabytes(await sizeOf(part))} are already downloaded.`,
       cause,
     })
@@ -59,7 +60,7 @@ export async function download({ url, file, sha256: expected, log }: Download): 
   const found = await sha256Of(part)
   if (found !== expected) {
     await rm(part)
-    throw new UserError(`the checksum of ${url} is ${found}, expected ${expected}`, {
+    throw new UserError(`the checksum of ${shownUrl(url)} is ${found}, expected ${expected}`, {
       hint: 'The file was deleted. Try again; if this happens again, do not use this mirror.',
     })
   }
@@ -83,8 +84,8 @@ async function fetchRest(
   const name = basename(part, '.part')
   log(
     start
-      ? `downloading ${url}, from ${megabytes(start)} of ${megabytes(total)}`
-      : `downloading ${url} (${megabytes(total)})`,
+      ? `downloading ${shownUrl(url)}, from ${megabytes(start)} of ${megabytes(total)}`
+      : `downloading ${shownUrl(url)} (${megabytes(total)})`,
   )
   let done = start
   const progress = setInterval(() => log(`${name}: ${megabytes(done)} of ${megabytes(total)}`), PROGRESS_MS)
@@ -122,9 +123,9 @@ export const remoteSize = (url: string, log: Download['log']): Promise<number | 
   })
 
 const read = <T>(url: string, log: Download['log'], attempt: () => Promise<T>): Promise<T> =>
-  retryRequest(url, attempt, { log }).catch((cause: unknown) => {
+  retryRequest(shownUrl(url), attempt, { log }).catch((cause: unknown) => {
     if (cause instanceof UserError) throw cause
-    throw new UserError(`can't read ${url}: ${messageOf(cause)}`, {
+    throw new UserError(`can't read ${shownUrl(url)}: ${messageOf(cause)}`, {
       hint: 'Check the connection and try again later, or download the release yourself and pass its directory.',
       cause,
     })
@@ -135,7 +136,7 @@ function checkStatus(answer: IncomingMessage, url: string): void {
   if (statusCode < 400) return
   answer.destroy()
   assertAvailable(statusCode, headers['retry-after'])
-  throw new UserError(`${url} returned ${statusCode}`, {
+  throw new UserError(`${shownUrl(url)} returned ${statusCode}`, {
     hint: 'Check the URL and the version, or download the release yourself and pass its directory.',
   })
 }
@@ -152,7 +153,7 @@ async function open(url: string, request: Request, redirects = REDIRECTS): Promi
   const { location } = answer.headers
   if (!location || (answer.statusCode ?? 0) < 300 || (answer.statusCode ?? 0) >= 400) return answer
   answer.destroy()
-  if (redirects === 0) throw new UserError(`too many redirects for ${url}`)
+  if (redirects === 0) throw new UserError(`too many redirects for ${shownUrl(url)}`)
   return open(new URL(location, url).href, request, redirects - 1)
 }
 

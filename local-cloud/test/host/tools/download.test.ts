@@ -110,3 +110,10 @@ test('a second process waits for the lock; the lock of a killed process is relea
   expect(order).toEqual(['first begins', 'second waits', 'first ends', 'second'])
   expect([logged, existsSync(lock)]).toEqual([[], false])
 })
+
+test('the login and the folders of a URL are not logged', async () => {
+  const origin = await serve((_, response) => response.end(content))
+  const url = origin.replace('//', '//ci:hunter2@').replace(/file$/, 'token/file')
+  await download({ url, file: file(), sha256, log })
+  expect(logged).toEqual([`downloading ${origin.replace(/file$/, '…/file')} (1 MB)`])
+})

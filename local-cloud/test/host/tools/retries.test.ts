@@ -46,7 +46,7 @@ test.each(REQUESTS)('the last error for %s names the URL and the status', async 
   const { url } = await flakyServer(always([503, '20']))
   await expect(request(url)).rejects.toMatchObject({
     name: 'UserError',
-    message: expect.stringContaining(`${url}: the server returned 503 (6 attempts)`),
+    message: expect.stringContaining(`${url}/: the server returned 503 (6 attempts)`),
   })
   expect(pauses).toEqual([20, 20, 20, 20, 20])
 })
