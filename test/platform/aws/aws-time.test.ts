@@ -1,10 +1,11 @@
 import { GetCallerIdentityCommand, STSClient } from '@aws-sdk/client-sts'
-import { expect, jest, test } from '@jest/globals'
+import { expect, test } from '@jest/globals'
 import { refreshByAwsTime, useAwsTime } from '../../../src/platform/aws/aws-time.ts'
 import { awsClients } from '../../../src/platform/aws/clients.ts'
 import { isRetryable } from '../../../src/platform/aws/errors.ts'
 import { presign } from '../../../src/platform/aws/s3-sdk.ts'
 import { setTime, startStopwatch, steadyNow, systemClock } from '../../../src/runtime/clock.ts'
+import { replaceMembers } from '../../simulator/process/replace-members.ts'
 import { skipWaits } from '../../simulator/skip-waits.ts'
 
 const HOUR = 3_600_000
@@ -92,9 +93,11 @@ test('the stopwatch of a lease shows a suspension before the next call', () => {
   skipWaits()
   setTime(Date.now())
   const passedMs = startStopwatch(systemClock)
-  const awake = jest.spyOn(Date, 'now').mockReturnValue(Date.now() + HOUR)
+  const awake = Date.now() + HOUR
+  // At the end of this file, Jest would undo a spy once more, and so leave the virtual clock to all later files.
+  const restore = replaceMembers(Date, { now: () => awake })
   const measured = passedMs()
-  awake.mockRestore()
+  restore()
   expect(measured).toBe(HOUR)
 })
 

@@ -13,7 +13,6 @@ export const testKey = { accessKeyId: 'AKIALOCALCLOUD', secretAccessKey: 'secret
 
 const testAuthority: WireOptions['authority'] = {
   keyOf: (accessKeyId) => (accessKeyId === testKey.accessKeyId ? testKey : undefined),
-  // A test may have replaced Date when this module is first loaded, and later tests share the module.
   now: () => Date.now(),
 }
 
