@@ -140,9 +140,11 @@ test('nothing that the user wrote is readable in the account, or in a log', asyn
     const printed = line.startsWith('exec')
       ? []
       : [...text.replaceAll(MASKING, '').split('\n'), ...textsIn(outputs)]
-    // A backup holds the cluster's database. As SECURITY.md says, only the bucket's own key protects that.
-    const inAws = { ...world, buckets: [...world.buckets].filter(([name]) => name !== 'acme') }
-    found.push(...withMarker([...printed, ...textsIn(inAws)]).map((one) => `${line}: ${one.slice(0, 200)}`))
+    found.push(
+      ...withMarker([...printed, ...textsIn([world, account.bucket])]).map(
+        (one) => `${line}: ${one.slice(0, 200)}`,
+      ),
+    )
     if (found.length) break
   }
   expect(found).toEqual([])

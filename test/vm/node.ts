@@ -58,6 +58,7 @@ export const scheduleBackups = (instanceId: string) =>
     everySeconds: 86_400,
     servers: [instanceId],
     bootstrapKey: '',
+    snapshotKey: '00'.repeat(32),
     record: {},
   })
 

@@ -22,8 +22,6 @@ export const names = {
   agentToken: (cluster: string) => `${OWN_PATH}${cluster}/agent-token`,
   /** The presigned URL from which nodes fetch images. */
   imageUrl: (cluster: string) => `${OWN_PATH}${cluster}/image-url`,
-  /** The presigned URL from which a server fetches the snapshot to restore. */
-  snapshotUrl: (cluster: string) => `${OWN_PATH}${cluster}/snapshot-url`,
   /** The script that joins a machine outside EC2. */
   joinScript: (cluster: string, role: MachineRole) => `${OWN_PATH}${cluster}/join-${role}`,
   /** The client certificate of the load balancer's machines. */

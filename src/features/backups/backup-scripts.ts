@@ -31,6 +31,8 @@ interface BackupConfig {
   readonly servers: readonly string[]
   /** etcd has this key as long as the sealed token is the cluster's. */
   readonly bootstrapKey: string
+  /** Encrypts the snapshots that go to the bucket. */
+  readonly snapshotKey: string
   /** The fields that all backup records share. */
   readonly record: object
 }

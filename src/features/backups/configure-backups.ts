@@ -16,6 +16,7 @@ import { step, thisStep } from '../../runtime/next-step.ts'
 import { ensureKey, isKeyLost } from './backup-key.ts'
 import { bootstrapKeyOf, LOST_KEY, RESCUE } from './backup-secrets.ts'
 import { sealSecrets } from './seal-secrets.ts'
+import { snapshotKeyOf } from './snapshot-encryption.ts'
 
 const folderOf = ({ spec }: Context) => backupFolder(spec.backupTo, spec.clusterName)
 
@@ -91,6 +92,7 @@ async function sealCluster(context: ResolvedContext, settings: string) {
   const change = { keep: spec.backupKeep, configuredAt: clock.now() }
   return {
     bootstrapKey: bootstrapKeyOf(token),
+    snapshotKey: snapshotKeyOf(token),
     record: { format: 1, cluster, region: aws.region, sealed, ...change },
   }
 }

@@ -50,7 +50,7 @@ async function checkSnapshot(
   { chosen, formerToken }: { chosen: Partial<Settings>; formerToken: string | undefined },
 ) {
   const startedAt = own.clock.now()
-  const snapshot = await readSnapshot(own, source)
+  const snapshot = await readSnapshot(own, source, async (backup) => (await findSecrets(own, backup)).token)
   const { token, settings, registries, isProtected = false } = await findSecrets(own, snapshot)
   own.log.secret(token)
   const faults = restoreFaults(snapshot, token, chosen, { now: startedAt, maxAge: own.spec.restoreMaxAge })
@@ -105,7 +105,7 @@ async function findEarlier(context: OpenedContext, source: string, chosen: Parti
 
 async function findSecrets(
   context: OpenedContext,
-  { place, record }: BackupSnapshot,
+  { place, record }: Pick<BackupSnapshot, 'place' | 'record'>,
 ): Promise<BackupSecrets> {
   const file = context.spec.restoreTokenFile
   const own = record && (await unsealRecord(context, record))

@@ -30,7 +30,11 @@ export const cannotRestore = (place: string, faults: readonly string[], hint = '
   })
 
 /** Finds the snapshot that `restore-from` means, and reads all of it. @throws UserError if there is none, or it is damaged */
-export async function readSnapshot(context: OpenedContext, source: string): Promise<BackupSnapshot> {
+export async function readSnapshot(
+  context: OpenedContext,
+  source: string,
+  findToken: (backup: Pick<BackupSnapshot, 'place' | 'record'>) => Promise<string>,
+): Promise<BackupSnapshot> {
   const location = parseS3Url(source)
   const found = await (location ? findInS3(context, location) : findFile(resolve(source)))
   const place = found.key
@@ -43,7 +47,8 @@ export async function readSnapshot(context: OpenedContext, source: string): Prom
   if (parsed?.error)
     throw refuse(`its record ${recordOf(place)} is corrupt, or from a newer release of rke2-action`)
   const record = parsed?.data
-  const inspected = await read(context, place, (stream) => inspectSnapshot(stream, record?.revision))
+  const packing = { findToken: () => findToken({ place, record }) }
+  const inspected = await read(context, place, (stream) => inspectSnapshot(stream, record?.revision, packing))
   if ('fault' in inspected) throw refuse(inspected.fault)
   if (!inspected.content.rke2Version)
     throw refuse('it is not from an RKE2 cluster, because none of its nodes runs RKE2')

@@ -19,7 +19,6 @@ import {
 } from '../../phases/nodes/install-on.ts'
 import { redirectAgents } from '../../phases/nodes/redirect-nodes.ts'
 import { egressTargets, limitEgress } from '../../platform/aws/closed-network.ts'
-import { replaceSecret, writeSecret } from '../../platform/aws/parameters.ts'
 import { getObject, presignGet } from '../../platform/aws/s3.ts'
 import { findSecurityGroups } from '../../platform/aws/security-groups.ts'
 import { sourceOf } from '../../platform/machines/find-machines.ts'
@@ -32,8 +31,9 @@ import { waitFor } from '../../runtime/wait-for.ts'
 import { isIsolated } from '../../settings/table/spec.ts'
 import { sendStream } from '../api-access/send-stream.ts'
 import { readAgentToken } from './backup-secrets.ts'
-import type { BackupSnapshot, Restore } from './restore-faults.ts'
-import { adoptRestored, fetchSnapshot } from './restore-scripts.ts'
+import type { Restore } from './restore-faults.ts'
+import { adoptRestored, fetchSnapshot, type WantedSnapshot } from './restore-scripts.ts'
+import { snapshotKeyOf } from './snapshot-encryption.ts'
 
 /** Starts the first server with the data of a snapshot. An isolated cluster is closed before any of that data is in use. */
 export const restoreFirstServer = ({ snapshot, token, startedAt }: Restore): Phase => ({
@@ -47,7 +47,7 @@ export const restoreFirstServer = ({ snapshot, token, startedAt }: Restore): Pha
       (own) => adoptTokens(own, { snapshot, token }),
       (own) => installOn(own, servers),
       (own) => storePolicies(own, [first]),
-      (own) => sendSnapshot(own, snapshot, first),
+      (own) => sendSnapshot(own, { snapshot, token }, first),
     ])
     if (isIsolated(spec)) await isolateCluster(context)
     else log.notice('not isolated: the workloads start now, with the credentials of the original cluster')
@@ -116,16 +116,17 @@ const URL_SECONDS = 900
 /** Gets a snapshot onto a server, unless it is there. */
 async function sendSnapshot(
   context: ResolvedContext,
-  snapshot: BackupSnapshot,
+  { snapshot, token }: Pick<Restore, 'snapshot' | 'token'>,
   server: ClusterNode,
 ): Promise<void> {
   const { runner, log } = context
   const { place, sha256 } = snapshot
-  const [found] = answersOf(await runner.run(fetchSnapshot(sha256), [server]))
+  const wanted = { sha256, key: snapshotKeyOf(token) }
+  const [found] = answersOf(await runner.run(fetchSnapshot(wanted), [server]))
   if (found?.present) return
   log.info(`copying the snapshot to ${server.name}`)
   const location = parseS3Url(place)
-  if (location && (await download(context, location, sha256, server))) return
+  if (location && (await download(context, location, wanted, server))) return
   await sendStream(context, server, {
     reason: 'restore',
     what: 'the snapshot',
@@ -133,25 +134,23 @@ async function sendSnapshot(
     async *read() {
       yield* location ? await getObject(context, location, async (body) => body) : createReadStream(place)
     },
-    receive: async (own, PORT) => answersOf(await own.runner.run(fetchSnapshot(sha256, { PORT }), [server])),
+    receive: async (own, PORT) => answersOf(await own.runner.run(fetchSnapshot(wanted, { PORT }), [server])),
   })
 }
 
 /**
- * The server downloads with the rights that this run has just used to check the snapshot. The URL travels in a parameter, because commands
- * stay readable for 30 days.
+ * The server downloads with the rights that this run has just used to check the snapshot.
  * @returns false if the download has failed, and the snapshot can be sent through a session instead
  */
-async function download(context: ResolvedContext, location: S3Location, sha256: string, server: ClusterNode) {
-  const { aws, runner, spec, log } = context
-  const tags = await ownerTags(context)
-  const parameter = { name: names.snapshotUrl(spec.clusterName), kmsKey: spec.kmsKey }
-  const description = 'Where the first server of an RKE2 cluster finds the snapshot to restore'
-  const value = await presignGet(context, location, URL_SECONDS)
-  await writeSecret(aws.ssm, { ...parameter, value, description, tags })
-  const outcomes = await runner.run(fetchSnapshot(sha256, { URL_PARAMETER: parameter.name }), [server])
-  // A deployment may not delete parameters. The URL expires anyway.
-  await replaceSecret(aws.ssm, { ...parameter, value: 'used' }).catch(() => undefined)
+async function download(
+  context: ResolvedContext,
+  location: S3Location,
+  wanted: WantedSnapshot,
+  server: ClusterNode,
+) {
+  const { runner, log } = context
+  const url = await presignGet(context, location, URL_SECONDS)
+  const outcomes = await runner.run(fetchSnapshot(wanted, { SNAPSHOT_URL: url }), [server])
   const failure = outcomes.find((outcome) => !outcome.ok)
   if (failure && !sourceOf(server).hasSessions) answersOf(outcomes)
   if (failure)

@@ -6,20 +6,29 @@ import { SNAPSHOT_SECONDS } from './backup-scripts.ts'
 import type { BackupSnapshot } from './restore-faults.ts'
 import adoptBody from './scripts/adopt-restored.sh'
 import fetchProgram from './scripts/fetch-snapshot.py'
-import fetchBody from './scripts/fetch-snapshot.sh'
 import restoreBody from './scripts/restore-snapshot.sh'
 import restoredObjects from './scripts/restored-objects.py'
 
 const RESTORED_OBJECTS = pythonFunction('restored_objects', restoredObjects)
 const LIST_SECONDS = 900
 
-/** Downloads a snapshot from the URL in a parameter, or receives it as gzip on a local port. Without a source, only checks for the file. */
-export const fetchSnapshot = (sha256: string, source?: { URL_PARAMETER: string } | { PORT: string }) =>
+export interface WantedSnapshot {
+  /** Of the database itself. */
+  readonly sha256: string
+  /** In case it is encrypted. */
+  readonly key: string
+}
+
+/** Downloads a snapshot from a URL, or receives it as gzip on a local port. Without a source, only checks for the file. */
+export const fetchSnapshot = (
+  { sha256, key }: WantedSnapshot,
+  source?: { SNAPSHOT_URL: string } | { PORT: string },
+) =>
   defineScript({
     name: 'fetch-snapshot',
-    body: `${pythonFunction('fetch_snapshot', fetchProgram)}${fetchBody}`,
+    body: `${pythonFunction('fetch_snapshot', fetchProgram)}fetch_snapshot >&3`,
     answer: z.object({ present: z.boolean() }),
-    settings: { SHA256: sha256, ...source },
+    settings: { SHA256: sha256, SNAPSHOT_KEY: key, ...source },
     timeoutSeconds: SNAPSHOT_SECONDS,
   })
 

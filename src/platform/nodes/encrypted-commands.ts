@@ -2,7 +2,6 @@ import { attempt } from '../../runtime/attempt.ts'
 import { required } from '../../runtime/required.ts'
 import { compressPython } from './define-script.ts'
 import { agreeOnKeys, decryptReply, encryptScript, generateRunKey, type SharedKeys } from './encryption.ts'
-import { withoutProse } from './lib/without-comments.ts'
 import type { NodeAddress } from './node-runner.ts'
 import { assertFits, type ScriptSource, scriptText } from './script.ts'
 import program from './scripts/shared/run-encrypted.py'
@@ -19,12 +18,10 @@ const REPLY = /^encrypted:([\w+/=]*)\n?/m
 const FIND_PYTHON =
   'python=$(PATH=$PATH:/usr/local/bin:/usr/bin command -v python3) || { echo "nodes need Python 3.6 or later, but python3 is not installed"; exit 1; }'
 
-const PROGRAM = withoutProse(program)
-
 /** The line for the agent's shell. Without arguments, the node prints its public key. */
 export const encryptedLine = (...parts: readonly Buffer[]): string =>
   [
-    `${FIND_PYTHON}\nexec "$python" -ISc "${compressPython(PROGRAM)}"`,
+    `${FIND_PYTHON}\nexec "$python" -ISc "${compressPython(program)}"`,
     ...parts.map((part) => part.toString('base64')),
   ].join(' ')
 

@@ -8,7 +8,8 @@ import { inspectSnapshot } from '../../../src/features/backups/snapshot-file.ts'
 // Saved by etcd 3.4 after 100 ConfigMaps and an Issuer of 20 kB were written (revision 102), c1 was changed, and c0 deleted.
 const REAL = readFileSync('test/fixtures/backup/snapshot.zip')
 
-const inspect = (file: Buffer, revision?: number) => inspectSnapshot(Readable.from([file]), revision)
+const inspect = (file: Buffer, revision?: number) =>
+  inspectSnapshot(Readable.from([file]), revision, { findToken: async () => 'token' })
 
 /** Evaluates an expression in the program that servers run. */
 const onServer = (expression: string) =>

@@ -5,14 +5,16 @@ import { newestSnapshot } from '../../../src/features/backups/backup-record.ts'
 import { evaluateRestore } from '../../../src/features/backups/restore-check.ts'
 import type { RestoreComparison } from '../../../src/features/backups/restore-scripts.ts'
 import { sealSecrets, unsealSecrets } from '../../../src/features/backups/seal-secrets.ts'
+import { snapshotKeyOf } from '../../../src/features/backups/snapshot-encryption.ts'
 import { inspectSnapshot } from '../../../src/features/backups/snapshot-file.ts'
 import { evaluateBackups } from '../../../src/features/backups/snapshots-check.ts'
-import { snapshotOf } from './made-snapshot.ts'
+import { encryptSnapshot, snapshotOf } from './made-snapshot.ts'
 
 // Saved by etcd 3.4 after 100 ConfigMaps and an Issuer of 20 kB were written (revision 102), c1 was changed, and c0 deleted.
 const REAL = readFileSync('test/fixtures/backup/snapshot.zip')
 
-const inspect = (file: Buffer, revision?: number) => inspectSnapshot(Readable.from([file]), revision)
+const inspect = (file: Buffer, revision?: number) =>
+  inspectSnapshot(Readable.from([file]), revision, { findToken: async () => 'token' })
 
 test.each([
   ['is empty', Buffer.alloc(0)],
@@ -20,6 +22,9 @@ test.each([
   ['is truncated', snapshotOf({}).subarray(0, 8192)],
   ['checksum does not match', snapshotOf({}).fill(1, 5000, 5001)],
   ['ZIP file', REAL.subarray(0, 500)],
+  ['can’t be decrypted', encryptSnapshot(snapshotOf({}), snapshotKeyOf('another'))],
+  ['can’t be decrypted', encryptSnapshot(snapshotOf({}), snapshotKeyOf('token')).subarray(0, 8192)],
+  ['can’t be decrypted', encryptSnapshot(snapshotOf({}), snapshotKeyOf('token')).fill(1, 5000, 5008)],
   ['ZIP file', Buffer.from(REAL).fill(255, 38, 60)],
 ])('a bad file: %s', async (fault, file) => {
   expect(await inspect(file)).toEqual({ fault: expect.stringContaining(fault) })

@@ -1,4 +1,4 @@
-import { createHash } from 'node:crypto'
+import { createCipheriv, createDecipheriv, createHash, randomBytes } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import {
   bootstrapKey,
@@ -55,4 +55,23 @@ export function rke2Snapshot(token: string, { expired = false } = {}): Buffer {
     [bootstrapKey(token)]: encryptBootstrap(token, expired ? { ServerCA } : {}),
     '/registry/minions/n1': readFileSync('test/fixtures/rke2/node.json', 'utf8'),
   })
+}
+
+const HEADER = Buffer.from('rke2-action backup 1\n')
+
+/** What a server uploads. */
+export function encryptSnapshot(snapshot: Buffer, key: string): Buffer {
+  const iv = randomBytes(12)
+  const cipher = createCipheriv('aes-256-gcm', Buffer.from(key, 'hex'), iv)
+  return Buffer.concat([HEADER, iv, cipher.update(snapshot), cipher.final(), cipher.getAuthTag()])
+}
+
+/** A snapshot that is not encrypted stays as it is. */
+export function decryptSnapshot(file: Buffer, key: string): Buffer {
+  if (!file.subarray(0, HEADER.length).equals(HEADER)) return file
+  const body = file.subarray(HEADER.length)
+  const decipher = createDecipheriv('aes-256-gcm', Buffer.from(key, 'hex'), body.subarray(0, 12)).setAuthTag(
+    body.subarray(-16),
+  )
+  return Buffer.concat([decipher.update(body.subarray(12, -16)), decipher.final()])
 }

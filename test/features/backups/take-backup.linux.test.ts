@@ -1,9 +1,12 @@
-import { execFileSync } from 'node:child_process'
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { execFileSync, spawnSync } from 'node:child_process'
+import { hash } from 'node:crypto'
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, test } from '@jest/globals'
 import { backupProgram, saveSnapshotScript } from '../../../src/features/backups/backup-scripts.ts'
+import { fetchSnapshot } from '../../../src/features/backups/restore-scripts.ts'
+import { snapshotKeyOf } from '../../../src/features/backups/snapshot-encryption.ts'
 import { evaluateBackups } from '../../../src/features/backups/snapshots-check.ts'
 import { createMachine } from '../../platform/nodes/scripts/machine.ts'
 
@@ -34,7 +37,7 @@ def s3(method, _, key, file=None, consume=lambda response: response.read(), **__
         bucket[key] = file.read()
     return bucket.pop(key) if method == 'DELETE' else consume(io.BytesIO(bucket[key]))
 
-config = {'bucket': 'acme', 'folder': 'a', 'keep': 1, 'bootstrapKey': '', 'record': {'configuredAt': 5}}
+config = {'bucket': 'acme', 'folder': 'a', 'keep': 1, 'bootstrapKey': '', 'snapshotKey': '${snapshotKeyOf('of:servers')}', 'record': {'configuredAt': 5}}
 ${work}
 print(json.dumps({'answer': answer, 'files': len(bucket), 'status': backup_status(time.time())['backup']}))
 `
@@ -57,6 +60,36 @@ test('a backup replaces the older one', () => {
   expect([answer.tidyError, files]).toEqual(['', 2])
   expect(evaluateBackups([{ name: 's1', ...status }])).toMatchObject({ status: 'pass' })
 })
+
+test('the bucket gets the snapshot encrypted, and the manual’s command and a restoring server decrypt it', () => {
+  const { answer } = takeBackup(
+    'nothing',
+    "take_backup(config); answer = [data.hex() for key, data in bucket.items() if key.endswith('.db')][0]",
+  )
+  const [uploaded, pages] = [Buffer.from(answer, 'hex'), Buffer.alloc(512, 'x')]
+  const snapshot = Buffer.concat([pages, hash('sha256', pages, 'buffer')])
+  expect(uploaded.includes('xxxxxxxx')).toBe(false)
+
+  const cwd = mkdtempSync(join(base, 'restore-'))
+  writeFileSync(join(cwd, 'NAME.db'), uploaded)
+  writeFileSync(join(cwd, 'token'), 'K10ab12::server:of:servers\n')
+  const [command] = /^node - NAME.db.*?^END$/ms.exec(readFileSync('actions/backup/README.md', 'utf8')) ?? []
+  execFileSync('bash', ['-c', command], { cwd })
+  expect(readFileSync(join(cwd, 'snapshot.db'))).toEqual(snapshot)
+
+  const sha256 = hash('sha256', snapshot)
+  const fetchWith = (token: string) => {
+    const { body, settings } = fetchSnapshot(
+      { sha256, key: snapshotKeyOf(token) },
+      { SNAPSHOT_URL: `file://${cwd}/NAME.db` },
+    )
+    const env = { PATH: '/usr/bin:/bin', OWN_DATA: cwd, ...settings }
+    return spawnSync('bash', ['-euc', `exec 3>&1\n${body}`], { env, encoding: 'utf8' })
+  }
+  expect(fetchWith('another').stderr).toContain('differs from the one that was checked')
+  expect(fetchWith('of:servers').status).toBe(0)
+  expect(readFileSync(join(cwd, 'restore', sha256))).toEqual(snapshot)
+}, 60_000)
 
 test.each([
   ['DELETE', 4],

@@ -24,14 +24,6 @@ test('a backup whose server could not delete older ones succeeds with a warning'
   )
 })
 
-test('a restore goes on if the URL of the snapshot can’t be overwritten', async () => {
-  const played = await running(`${ONE} --backup-to s3://acme`)
-  await played.ok('backup shop')
-  deny(played, 'ssm:PutParameter', ({ Value }) => Value === 'used')
-  await played.ok('up test --restore-from s3://acme/shop --servers 1 --balancer none')
-  expect(played.account.readParameter('/rke2-action/test/snapshot-url')).toContain('X-Amz-Expires=900')
-})
-
 test('a save is complete although its tag stays on the machines', async () => {
   const played = await running()
   let isDenied = true

@@ -8,7 +8,6 @@ import { backupProgram } from '../../../src/features/backups/backup-scripts.ts'
 import { fetchSnapshot } from '../../../src/features/backups/restore-scripts.ts'
 import { uploadObject } from '../../../src/features/container-images/upload-object.ts'
 import { awsClients } from '../../../src/platform/aws/clients.ts'
-import { writeSecret } from '../../../src/platform/aws/parameters.ts'
 import { presignGet } from '../../../src/platform/aws/s3.ts'
 import { DEMANDS_KMS, KMS_KEY } from '../../features/backups/test-bucket.ts'
 import { BUCKET, chunksOf, openS3, sha256 } from './open-s3.ts'
@@ -40,7 +39,6 @@ test('a server uploads to a bucket that demands its key, and fetches a snapshot 
   const { world, context, file, directory } = await openS3()
   const encryption = { algorithm: 'aws:kms', keyId: KMS_KEY }
   Object.assign(world.buckets.get(BUCKET) ?? {}, { encryption, policy: policySchema.parse(DEMANDS_KMS) })
-  const parameter = { name: '/url', description: 'URL', tags: {}, kmsKey: undefined }
   // A machine outside EC2 has temporary keys in a file.
   const { accessKeyId, secretAccessKey } = Object.assign(world.userKey, { sessionToken: 'token' })
   const keys = join(directory, 'keys')
@@ -57,8 +55,11 @@ test('a server uploads to a bucket that demands its key, and fetches a snapshot 
   expect(world.buckets.get(BUCKET)?.objects.get(file.key)?.encryption).toEqual(encryption)
   process.env['AWS_SESSION_TOKEN'] = 'token'
   const renewed = { ...context, aws: awsClients(world.region) }
-  await writeSecret(renewed.aws.ssm, { ...parameter, value: await presignGet(renewed, file, 600) })
-  const { body, settings } = fetchSnapshot(sha256(Buffer.from('etcd')), { URL_PARAMETER: parameter.name })
+  const url = await presignGet(renewed, file, 600)
+  const { body, settings } = fetchSnapshot(
+    { sha256: sha256(Buffer.from('etcd')), key: '' },
+    { SNAPSHOT_URL: url },
+  )
   const fetched = await promisify(execFile)('bash', ['-euc', `exec 3>&1\n${body}`], {
     env: { ...env, ...settings },
   })

@@ -4,7 +4,7 @@ import {
   bootstrapKey,
   encryptBootstrap,
 } from '../../../local-cloud/src/simulated-rke2/pki/stored-bootstrap.ts'
-import { snapshotOf } from '../../features/backups/made-snapshot.ts'
+import { decryptSnapshot, encryptSnapshot, snapshotOf } from '../../features/backups/made-snapshot.ts'
 import { createDatastore } from './kubernetes.ts'
 import { type Datastore, nodeName, stopRke2 } from './machine.ts'
 import { type OnMachine, type Scripts, scriptFailure, withApi } from './script.ts'
@@ -40,7 +40,8 @@ function takeBackup(datastore: Datastore, { machine, bucket, now }: OnMachine) {
   if (!backup.bucket) return { ...answer, place: `/var/lib/rke2-action/backups${key}.db` }
   const put = (name: string, body: Buffer) =>
     bucket.objects.set(name, { body, etag: '""', modified: new Date(now) })
-  put(`${key}.db`, snapshot)
+  // A server that an earlier release has configured has no key.
+  put(`${key}.db`, backup.snapshotKey ? encryptSnapshot(snapshot, backup.snapshotKey) : snapshot)
   put(`${key}.json`, Buffer.from(JSON.stringify(record)))
   const own = [...bucket.objects.keys()].filter(
     (one) => one.startsWith(`${backup.folder}/`) && one.includes(ending),
@@ -71,12 +72,11 @@ export const backupScripts: Scripts = {
     return { newest: key ? { place: `s3://${name}/${key}`, ageSeconds: 0 } : null }
   },
   'take-backup': withApi(takeBackup),
-  'fetch-snapshot'({ machine: { disk }, settings: { URL_PARAMETER }, readParameter }) {
-    if (URL_PARAMETER)
-      disk.fetched = decodeURIComponent(new URL(readParameter(URL_PARAMETER)).pathname).replace(
-        /^\/.*?\//,
-        '',
-      )
+  'fetch-snapshot'({ machine: { disk }, settings: { SNAPSHOT_URL, SNAPSHOT_KEY } }) {
+    if (SNAPSHOT_URL) {
+      disk.fetched = decodeURIComponent(new URL(SNAPSHOT_URL).pathname).replace(/^\/.*?\//, '')
+      disk.fetchedKey = SNAPSHOT_KEY
+    }
     return { present: Boolean(disk.fetched) }
   },
   'restore-snapshot'(on) {
@@ -85,7 +85,8 @@ export const backupScripts: Scripts = {
     if (disk.restored) return {}
     if (disk.member && !disk.fetched)
       throw scriptFailure('this server already has cluster data, which a restore would overwrite')
-    const [, content] = CONTENT.exec(String(bucket.objects.get(disk.fetched ?? '')?.body)) ?? []
+    const { body = Buffer.alloc(0) } = bucket.objects.get(disk.fetched ?? '') ?? {}
+    const [, content] = CONTENT.exec(String(decryptSnapshot(body, disk.fetchedKey))) ?? []
     if (!content) throw scriptFailure('there is no snapshot')
     stopRke2(machine)
     writeConfig(on, 'server')

@@ -69,6 +69,7 @@ export interface Disk {
   backup?: { bucket: string; folder: string; keep: number; everySeconds: number; record: object }
   /** The place of the snapshot that it has fetched, and what it has restored. */
   fetched?: string
+  fetchedKey?: string
   restored?: { place: string; takenAt: number; startedAt: number; endedAt: number; hasList: boolean }
   copies: string[]
   /** The IDs of loaded images, by name. */

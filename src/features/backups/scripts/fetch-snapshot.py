@@ -9,7 +9,7 @@ import shutil
 import tempfile
 from io import BufferedIOBase
 
-from lib import database, presigned, tunnel
+from lib import database, encrypted_snapshot, presigned, tunnel
 
 HOME = os.environ['OWN_DATA'] + '/restore/'
 TARGET = HOME + os.environ['SHA256']
@@ -21,7 +21,12 @@ def store(stream: BufferedIOBase) -> None:
         # A download that breaks off raises nothing by itself.
         if getattr(stream, 'length', 0):
             raise OSError('the connection ended early')
-        database.copy_database(received, file)
+        if encrypted_snapshot.is_encrypted(received):
+            encrypted_snapshot.decrypt(os.environ['SNAPSHOT_KEY'], received, file)
+            os.fsync(file.fileno())
+            file.seek(0)
+        else:
+            database.copy_database(received, file)
         digest = hashlib.sha256()
         for block in iter(lambda: file.read(1 << 20), b''):
             digest.update(block)

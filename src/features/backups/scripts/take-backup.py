@@ -1,7 +1,7 @@
 # `now` takes a backup, `schedule` takes one whenever it is due, and `newest` looks for the last one.
 # A backup is NAME.db, the snapshot, and NAME.json, its record. The record is
 # written last and deleted first, so a backup with a record is whole.
-import calendar, contextlib, fcntl, glob, hashlib, json, os, re, subprocess, sys, time
+import calendar, contextlib, fcntl, glob, hashlib, json, os, re, subprocess, sys, tempfile, time
 
 HOME = os.path.dirname(os.path.abspath(sys.argv[0])) + '/'
 TIME = '%Y%m%dT%H%M%SZ'
@@ -67,15 +67,22 @@ def save_snapshot(path):
         digest.update(digest.digest())
         return digest.hexdigest()
 
-def upload(config, name):
+def upload(config, name, file):
     key = config['folder'] + '/' + name
-    if os.path.getsize(HOME + name) > 5 << 30:
+    if file.seek(0, os.SEEK_END) > 5 << 30:
         raise SystemExit('the snapshot exceeds the limit of 5 GiB. Defragment etcd')
-    with open(HOME + name, 'rb') as file:
-        digest = sha256_of(file)
-        s3('PUT', config['bucket'], key, file=file)
+    file.seek(0)
+    digest = sha256_of(file)
+    s3('PUT', config['bucket'], key, file=file)
     if s3('GET', config['bucket'], key, consume=sha256_of) != digest:
         raise SystemExit('%s differs from the copy that was read back from S3' % key)
+
+def upload_backup(config: dict, name: str) -> None:
+    with open(HOME + name + '.db', 'rb') as snapshot, tempfile.TemporaryFile(dir=HOME) as encrypted:
+        encrypted_snapshot.encrypt(config['snapshotKey'], snapshot, encrypted)
+        upload(config, name + '.db', encrypted)
+    with open(HOME + name + '.json', 'rb') as record:
+        upload(config, name + '.json', record)
 
 def save_backup(config):
     # A name has whole seconds, and no backup may be overwritten.
@@ -103,9 +110,8 @@ def take_backup(config):
     if config['bucket']:
         # Before the upload: a wrong region or a missing right ends a large one without an answer.
         names = s3_names(config['bucket'], config['folder'])
-        for file in name + '.db', name + '.json':
-            upload(config, file)
-            names.append(file)
+        upload_backup(config, name)
+        names += [name + '.db', name + '.json']
         note_newest(config, name)
         with tidying():
             for old in expired_files(names, config['keep'], name):
