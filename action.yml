@@ -34,7 +34,7 @@ inputs:
     description: Namespaces whose pod logs are printed after a failure, or saved by logs and diagnose. "*", in quotes, means all. Anyone who can see the run can read the logs, and only obvious secrets are masked.
     required: false
   rke2-version:
-    description: "RKE2 version: `stable`, `latest`, a minor version (v1.35), or an exact one (v1.35.4+rke2r1). v1.35.4 means v1.35.4+rke2r1. An existing cluster must already run a minor or exact version. Default: the version of the existing cluster, otherwise the latest patch of v1.37."
+    description: "RKE2 version: `stable`, `latest`, a minor version (v1.35), or an exact one (v1.35.4+rke2r1). v1.35.4 means v1.35.4+rke2r1. A running cluster is upgraded if it has another minor or exact version, and never for a channel or a new patch. Default: the version of the existing cluster, otherwise the latest patch of v1.37."
     required: false
   cluster-owner:
     description: Repository that owns the cluster, such as `acme/shop`. Workflows of any other repository need this to use the cluster. It also applies to the job’s later steps.
@@ -268,7 +268,7 @@ inputs:
     description: "Restore without agents, into a VPC with no outbound access. With `false`, workloads start with the original cluster’s credentials. Default: `true`."
     required: false
   confirm:
-    description: The cluster’s name, to confirm a `ttl` that ends a running cluster earlier than it is due to expire.
+    description: The cluster’s name, to confirm removing or replacing a node with local volumes or with pods that can’t move, replacing the only server, or a `ttl` that ends a running cluster earlier.
     required: false
   wait-for:
     description: "When the step ends. `verified`: after the checks. `nodes`: once all nodes are ready, while the checks continue and can still fail the job. `nodes` can’t be combined with drills."
@@ -338,6 +338,15 @@ inputs:
     required: false
   junit-path:
     description: Path of an additional JUnit XML report.
+    required: false
+  drain-timeout:
+    description: "How long draining a node may take. Default: 10m before a restart, and 5m before a removal."
+    required: false
+  max-failed-writes:
+    description: "Share of API writes that may fail, such as 0.5%. Default: 1%, but at least 100 writes; no limit with a single server or without a load balancer."
+    required: false
+  longest-server-outage:
+    description: "How long one server’s API or etcd may be down. Default: 120s, or `longest-write-gap` if that is longer; no limit with a single server."
     required: false
   job-status:
     description: "Don’t set this. GitHub fills it in for `teardown: on-failure`."

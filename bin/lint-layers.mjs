@@ -10,6 +10,7 @@ const LISTS = [
   'entry/all-operations.ts',
   'entry/other-entry-points.ts',
   'operations/start-table.ts',
+  'operations/changes.ts',
   'actions/verify-ha/checks/all-checks.ts',
   'settings/table/inputs.ts',
   'decisions/permissions/all-permissions.ts',

@@ -1,6 +1,6 @@
 # Generated from src/ by `npm run bundle`. Edit the zod schema of the action instead.
 name: Plan an RKE2 cluster
-description: Shows what a run would create in your AWS account, and what it would cost. Changes nothing.
+description: Shows what a run would create or change in your AWS account, and what it would cost. Changes nothing.
 author: rke2-action
 branding:
   icon: map
@@ -31,7 +31,7 @@ inputs:
     description: Namespaces whose pod logs are printed after a failure, or saved by logs and diagnose. "*", in quotes, means all. Anyone who can see the run can read the logs, and only obvious secrets are masked.
     required: false
   rke2-version:
-    description: "RKE2 version: `stable`, `latest`, a minor version (v1.35), or an exact one (v1.35.4+rke2r1). v1.35.4 means v1.35.4+rke2r1. An existing cluster must already run a minor or exact version. Default: the version of the existing cluster, otherwise the latest patch of v1.37."
+    description: "RKE2 version: `stable`, `latest`, a minor version (v1.35), or an exact one (v1.35.4+rke2r1). v1.35.4 means v1.35.4+rke2r1. A running cluster is upgraded if it has another minor or exact version, and never for a channel or a new patch. Default: the version of the existing cluster, otherwise the latest patch of v1.37."
     required: false
   cluster-owner:
     description: Repository that owns the cluster, such as `acme/shop`. Workflows of any other repository need this to use the cluster. It also applies to the job’s later steps.
@@ -265,13 +265,13 @@ inputs:
     description: "Restore without agents, into a VPC with no outbound access. With `false`, workloads start with the original cluster’s credentials. Default: `true`."
     required: false
   confirm:
-    description: The cluster’s name, to confirm a `ttl` that ends a running cluster earlier than it is due to expire.
+    description: The cluster’s name, to confirm removing or replacing a node with local volumes or with pods that can’t move, replacing the only server, or a `ttl` that ends a running cluster earlier.
     required: false
 outputs:
   plan-path:
     description: "Path of the plan as JSON: every resource, the launches by zone, the expected time, the cost, quotas, and missing permissions."
   changes:
-    description: "How many resources a run would create: 0 when the whole cluster exists."
+    description: "How many resources a run would create, plus its steps on those that exist: 0 when the cluster matches the settings."
   cost-estimate-usd:
     description: The cluster’s cost at list prices until `expires-at`, or per month if it is protected. Traffic is not included. Empty if prices can’t be read.
   obstacles:

@@ -61,6 +61,13 @@ inputs:
     description: Restart RKE2 one node at a time, even if there is nothing to upgrade. This renews certificates that expire within 120 days.
     required: false
     default: "false"
+  replace-outdated:
+    description: Replace the machines whose image is out of date, one at a time and each new one first. This is how EC2 machines get a patched operating system.
+    required: false
+    default: "false"
+  confirm:
+    description: The cluster’s name, to confirm replacing the only server, a node with local volumes, or one whose pods can’t move.
+    required: false
   drain-timeout:
     description: "How long draining an agent may take before the upgrade stops. Default: 10m, or `timeout` if that is shorter."
     required: false

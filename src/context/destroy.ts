@@ -128,31 +128,36 @@ async function fetchView({ aws, scan }: DestroyContext, cluster: string): Promis
 }
 
 export const protectedCluster = (cluster: string): UserError =>
-  new ClusterKeptError(
-    `${cluster} is protected, so neither the cluster nor any of its machines can be deleted`,
-    {
-      code: 'cluster-protected',
-      hint: `To remove the protection, run ${step('cluster', { protect: false, ttl: '30d' })}. To delete ${cluster} with all of its data, run ${step('teardown', { protect: false })}.`,
-    },
-  )
+  new ClusterKeptError(`${cluster} is protected, so it can’t be deleted`, {
+    code: 'cluster-protected',
+    hint: `To remove the protection, run ${step('cluster', { protect: false, ttl: '30d' })}. To delete ${cluster} with all of its data, run ${step('teardown', { protect: false })}.`,
+  })
 
-/** Why a node may be removed: the user has set the number of nodes of its role, in this run or in one that was interrupted. */
-export function reasonToRemove(
-  { changes }: ResolvedContext,
-  { role, leaving }: ClusterNode,
-): Reason | undefined {
-  const sizes = role === 'server' ? ['servers'] : ['agents', 'node-groups']
-  const by = leaving ? 'an earlier scale' : sizes.find((name) => name in changes.chosen)
+/** The changed settings that the user has ordered for a machine, and that only a new one can have. */
+export const settingsToReplaceFor = ({ changes }: ResolvedContext, node: ClusterNode): string[] =>
+  sourceOf(node).isDisposable
+    ? (changes.outdated.get(node.instanceId) ?? []).filter(
+        (name) => name !== 'registries' && changes.ordered.includes(name),
+      )
+    : []
+
+/**
+ * Why a node may be removed: the user has set the number of nodes of its role, in this run or in one that was interrupted, or has ordered
+ * a setting that needs a new machine.
+ */
+export function reasonToRemove(context: ResolvedContext, node: ClusterNode): Reason | undefined {
+  const { chosen, reverted } = context.changes
+  const sizes = node.role === 'server' ? ['servers'] : ['agents', 'node-groups']
+  const size = sizes.find((name) => name in chosen && !reverted.includes(name))
+  const by = node.leaving ? 'an earlier run' : (size ?? settingsToReplaceFor(context, node)[0])
   return by === undefined ? undefined : { because: 'named', by }
 }
 
-/** Allows the removal of a node. A removal that has begun is finished even if the cluster is protected now. @throws UserError if it may not leave */
-export async function permitRemoval(context: ResolvedContext, node: ClusterNode): Promise<Permit> {
+/** Allows the removal of a node. `protect` keeps the cluster and its data, and not each of its machines. @throws Error without a reason */
+export function permitRemoval(context: ResolvedContext, node: ClusterNode): Permit {
   const reason = reasonToRemove(context, node)
   if (!reason) throw new Error(`nobody has asked to remove ${node.name}`)
-  return node.leaving
-    ? permitOf(context, reason)
-    : permitDeletion({ ...context, cluster: context.spec.clusterName, reason })
+  return permitOf(context, reason)
 }
 
 /** Terminates the given machines, if this invocation launched them. @returns the terminated ones */

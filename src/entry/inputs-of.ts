@@ -14,7 +14,7 @@ export const dryRunInput = flag.prefault('false').meta({ shortHelp: 10 })
 /** The cluster's name once more, to allow a loss of data. */
 export const confirmInput = z.string().optional().meta({ valueName: 'CLUSTER', shortHelp: 11 })
 
-/** For the actions that create a cluster. It is no setting, because a config file must not confirm every later run. */
+/** For provision-nodes and invite-machines. It is no setting, because a config file must not confirm every later run. */
 export const confirmTtlInput = {
   confirm: z
     .string()
@@ -23,6 +23,13 @@ export const confirmTtlInput = {
     .describe(
       'The cluster’s name, to confirm a `ttl` that ends a running cluster earlier than it is due to expire.',
     ),
+}
+
+/** For `up` and `plan`. */
+export const confirmChangeInput = {
+  confirm: confirmTtlInput.confirm.describe(
+    'The cluster’s name, to confirm removing or replacing a node with local volumes or with pods that can’t move, replacing the only server, or a `ttl` that ends a running cluster earlier.',
+  ),
 }
 
 /**

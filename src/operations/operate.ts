@@ -83,8 +83,8 @@ export async function operate<Inputs extends Parsed, Planned extends Plan, Outpu
         note({ logsOf: spec.logsOf })
         prepareRecording(opened, io)
       }
-      const setOutputs = async () => {
-        if (changesCluster(operation.intent)) await setClusterOutputs(context, io)
+      const setOutputs = async (now = context) => {
+        if (changesCluster(operation.intent)) await setClusterOutputs(now, io)
       }
       const afterChange = () => runPhases(changesCluster(operation.intent) ? AFTER_ANY_CHANGE : [], context)
       await carryOut(context, work, runner, { io, startedAt, setOutputs, afterChange })
@@ -108,7 +108,7 @@ async function closeFormerRunners(context: ResolvedContext): Promise<void> {
 interface Frame {
   readonly io: ActionIo<string>
   readonly startedAt: number
-  readonly setOutputs: () => Promise<void>
+  readonly setOutputs: (context?: ResolvedContext) => Promise<void>
   readonly afterChange: () => Promise<void>
 }
 
@@ -145,13 +145,9 @@ async function changeAndVerify(
   { change, verify, checkChange }: Work,
   { io, startedAt, setOutputs }: Frame,
 ): Promise<void> {
-  const during =
-    change &&
-    (await change.measure(given, io, (measured) =>
-      runPhases(change.phases, measured).finally(() => setOutputs().catch(() => undefined)),
-    ))
+  const during = await change?.run(given, io).finally(() => setOutputs().catch(() => undefined))
   if (!verify) {
-    if (!during) return
+    if (!change || !during) return
     const failed = (await checkChange?.(given)) ?? []
     const verdict = failed.length ? 'fail' : during.verdict
     const report = {
@@ -163,7 +159,8 @@ async function changeAndVerify(
     return publishReport(report, { ...io, log: io.log.scoped(change.name) }, change.paths)
   }
   // A change may have brought another version.
-  const context = verify['wait-for'] ? given : await withRunningVersions(given)
+  const context = verify['wait-for'] && !during ? given : await withRunningVersions(given)
+  if (during) await setOutputs(context)
   const log = io.log.scoped('verify-ha')
   const { connect } = verify
   const endOfStart = connect && (() => endStart({ ...context, log }, connect))

@@ -43,17 +43,12 @@ export interface Planner<Options, Planned extends Plan> extends Tolerance {
   plan(context: ResolvedContext, options: Options, requested: Requested): Promise<Planned>
 }
 
-/** Phases that change a running cluster. */
+/** A change of a running cluster. */
 export interface Change {
   readonly name: string
-  readonly phases: Phases
   readonly paths: ReportPaths
-  /** Runs `work`, and reports what the cluster's users have noticed meanwhile. */
-  measure(
-    context: ResolvedContext,
-    io: ActionIo<ReportOutput>,
-    work: (context: ResolvedContext) => Promise<void>,
-  ): Promise<Report>
+  /** @returns what the cluster's users have noticed meanwhile; undefined if no node was disturbed */
+  run(context: ResolvedContext, io: ActionIo<ReportOutput>): Promise<Report | undefined>
 }
 
 /** How a plan is carried out. */
@@ -67,7 +62,7 @@ export interface Work {
   /** Whether the cluster is ready for the job's next steps after it, so that servers record from then on. */
   readonly startsRecording?: boolean
   readonly phases: Phases
-  /** Phases that follow, while requests measure what the cluster's users notice. */
+  /** Follows the phases, while requests measure what the cluster's users notice. */
   readonly change?: Change | undefined
   /** Wraps the change and the verification, to run the user's command at the same time. */
   readonly aroundChange?: (work: () => Promise<void>) => Promise<void>

@@ -6,7 +6,7 @@ import {
   assertSameAddress,
   checkName,
 } from '../actions/provision-nodes/check-request.ts'
-import { findVersionConflict } from '../actions/provision-nodes/choose-version.ts'
+import { assertSameVersion } from '../actions/provision-nodes/choose-version.ts'
 import { findJobCluster } from '../context/chain.ts'
 import type { Context, ResolvedContext } from '../context/context.ts'
 import type { Copy } from '../context/copy.ts'
@@ -30,6 +30,7 @@ import { settingsOfStep } from '../settings/observe/step-settings.ts'
 import type { Requested } from '../settings/resolve/request.ts'
 import { type KnownSettings, parseSettings } from '../settings/stored/kept-settings.ts'
 import type { ClusterSpec } from '../settings/table/spec.ts'
+import { type ChangePreview, previewChanges } from './changes.ts'
 import type { Plan, Planner } from './operation.ts'
 import type { PhaseName } from './single-phase.ts'
 import { findUnused, keepReplaceable } from './unstarted.ts'
@@ -41,6 +42,8 @@ export interface UpPlan extends Plan {
   /** Whether the cluster was not running before. */
   readonly isNew: boolean
   readonly mayDelete: boolean
+  /** Set if `up` changes resources that exist, after its start. */
+  readonly changes?: ChangePreview | undefined
 }
 
 type StartRequest = Requested & { readonly restore?: Restore }
@@ -80,26 +83,28 @@ async function planStart(
   return { steps: [], restore, copy, isNew, images: imagePhases, mayDelete: !wasRestored }
 }
 
-/** The planner of `up`, for `plan`. It accepts another version than the cluster runs, to show the upgrade. */
-export const previewPlanner: Planner<unknown, UpPlan> = {
-  intent: 'create',
-  finishes: ['save', 'copy', 'creation', 'removal', 'drill'],
-  tolerates: ['settings'],
+/** The planner of `up`, without the changes of what exists. `plan` adds those, and reports a refusal among its obstacles. */
+export const startPlanner: Planner<unknown, UpPlan> = {
+  intent: 'apply',
+  finishes: ['save', 'copy', 'creation', 'removal', 'drill', 'settings'],
   prepare: async (context, requested) => inheritBackupKeep(context, await prepareRestore(context, requested)),
   plan: (context, _, requested: StartRequest) => planStart(context, requested),
 }
 
-export const upPlanner: Planner<unknown, UpPlan> = {
-  ...previewPlanner,
-  async plan(context, _, requested: StartRequest) {
-    await assertSameVersion(context)
-    return planStart(context, requested)
-  },
-}
+/** A restore or a copy gives its machines their settings as they start. */
+export const changesExisting = ({ changes }: ResolvedContext, { restore, copy }: UpPlan): boolean =>
+  changes.nodes.servers.length > 0 && !restore && !copy
 
-async function assertSameVersion(context: ResolvedContext): Promise<void> {
-  const conflict = await findVersionConflict(context)
-  if (conflict) throw conflict
+export const upPlanner: Planner<{ readonly confirm?: string | undefined }, UpPlan> = {
+  ...startPlanner,
+  async plan(context, options, requested: StartRequest) {
+    const start = await planStart(context, requested)
+    const isChange = changesExisting(context, start)
+    if (!isChange || start.isNew) await assertSameVersion(context)
+    if (!isChange) return start
+    const changes = await previewChanges(context, options)
+    return { ...start, ...changes, changes }
+  },
 }
 
 /** A bucket that the cluster already has is left to the verification, so that its loss blocks no repair and no extension. */
@@ -129,8 +134,9 @@ function warnAboutTeardown({ log, spec }: Context): void {
 
 /** It has the plan of `up`, so provision-nodes refuses the same runs before anything is created. */
 export const provisionPlanner: Planner<ProvisionInputs, UpPlan> = {
-  ...upPlanner,
+  ...startPlanner,
   name: 'provision-nodes',
+  intent: 'create',
   finishes: ['save', 'copy', 'creation', 'drill'],
   tolerates: ['removal', 'settings'],
   async plan(context, inputs, requested: StartRequest) {

@@ -63,7 +63,7 @@ const MARKS = {
     find: ({ context: { changes } }) =>
       changes.pending.some((name) => !changes.unapplied.includes(name)) &&
       `not all nodes have the new ${changes.pending.join(', ')}`,
-    finishWith: 'upgrade',
+    finishWith: 'cluster',
   },
 } satisfies Record<string, UnfinishedMark>
 

@@ -1,8 +1,10 @@
 import { type Given, NOT_GIVEN } from '../runtime/inputs.ts'
 import type { Log } from '../runtime/log.ts'
 import { inputNoun } from '../runtime/next-step.ts'
-import { takeEmptyFiles, textOrFile } from '../runtime/read-text-file.ts'
+import { isText, takeEmptyFiles, textOrFile } from '../runtime/read-text-file.ts'
+import { configFileId } from './config-file-id.ts'
 import type { Requested } from './resolve/request.ts'
+import type { KnownSettings } from './stored/kept-settings.ts'
 import { settingsError } from './table/settings.ts'
 import { type ClusterSpec, clusterSpec, specOf, validateSettings } from './table/spec.ts'
 
@@ -25,10 +27,17 @@ export function readRequest(inputs: Given, log?: Log): { spec: ClusterSpec; requ
     chosen: read.chosen,
     names: Object.keys(inputs),
     overridden: read.overridden,
+    file:
+      typeof config === 'string' && !isText(config) ? describeFile(config, given, read.chosen) : undefined,
     isConfirmed: given['confirm'] === read.spec.clusterName,
     isUnnamed: given['isUnnamed'] === true,
   }
   return { spec: read.spec, requested }
+}
+
+function describeFile(path: string, given: Given, chosen: KnownSettings): Requested['file'] {
+  const typed = validateSettings(given).valid
+  return { id: configFileId(path), keys: Object.keys(chosen).filter((name) => !(name in typed)) }
 }
 
 /** What the inputs and `config` ask for, to announce it. It leaves invalid settings out, which the run then reports. */

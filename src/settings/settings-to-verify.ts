@@ -20,7 +20,7 @@ export async function withStoredSettings(
   const begun = Object.keys(stored.pending.at(-1) ?? {})
   if (begun.length)
     context.log.warning(
-      `${spec.clusterName}: not all nodes have the new ${begun.join(', ')}. To finish the change, run ${step('upgrade')}`,
+      `${spec.clusterName}: not all nodes have the new ${begun.join(', ')}. To finish the change, run ${step('cluster')}`,
     )
   const hasStoredSettings = text !== undefined
   return await withRunningVersions({ ...context, ...(hasStoredSettings && { spec }), hasStoredSettings })

@@ -9,12 +9,12 @@ import {
   permitBaking,
   permitDeletion,
   permitExpiry,
-  permitRemoval,
   permitRestore,
   permitSnapshot,
   reasonToRemove,
 } from '../../src/context/destroy.ts'
 import { moveExpiry } from '../../src/platform/nodes/move-expiry.ts'
+import { SMALLER } from '../phases/removal.ts'
 import { fakeCluster } from '../simulator/fake-cluster.ts'
 
 const now = Date.parse('2027-01-04T09:00:00Z')
@@ -36,6 +36,7 @@ const save = {
 }
 const around = { images: [image], inUse: ['ami-1'], saves: [save], running: [], unwanted: [], now }
 const spec = { clusterName: 'shop' }
+const OUTDATED = new Map([['i-1', ['image', 'registries']]])
 
 test.each([
   ['an image in use', () => deleteUnneededImage({}, image, around), /using it/],
@@ -90,7 +91,8 @@ test('a cluster that was created again after a sweep found it too old is kept', 
 })
 
 test('a group of nodes is no reason to remove a server', () => {
-  expect(reasonToRemove({ changes: { chosen: { 'node-groups': [] } } }, { role: 'server' })).toBeUndefined()
+  const changes = { ...SMALLER, chosen: { 'node-groups': [] } }
+  expect(reasonToRemove({ changes }, { role: 'server', instanceId: 'i-1' })).toBeUndefined()
 })
 
 test('a new expiry does not shut machines down before their hold ends', () => {
@@ -109,11 +111,12 @@ test.each([
   expect([await deleteImageArchives({ log }, 'shop', [{ bucket: 'acme', key }]), warnings]).toEqual([[], []])
 })
 
-test('a protected cluster gives up only a node that has already begun to leave', async () => {
-  const { context, nextRun } = await fakeCluster()
-  await provisionNodes.run(await nextRun({ servers: 1, agents: 0, balancer: 'none', protect: true }))
-  const permit = (leaving: boolean) =>
-    permitRemoval({ ...context, changes: { chosen: { agents: 0 } } }, { role: 'agent', leaving })
-  await expect(permit(false)).rejects.toFailWith('cluster-protected')
-  expect((await permit(true)).reason.because).toBe('named')
+test.each([
+  ['a default that takes the place of a key', { reverted: ['agents'] }, undefined],
+  ['a difference that nobody has ordered to end', { chosen: {}, outdated: OUTDATED }, undefined],
+  ['new registries', { chosen: {}, outdated: OUTDATED, ordered: ['registries'] }, undefined],
+  ['a new image', { chosen: {}, outdated: OUTDATED, ordered: ['image'] }, 'image'],
+])('the reason that %s gives to remove an agent', (_, changes, by) => {
+  const reason = reasonToRemove({ changes: { ...SMALLER, ...changes } }, { role: 'agent', instanceId: 'i-1' })
+  expect(reason?.by).toBe(by)
 })

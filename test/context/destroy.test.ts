@@ -46,7 +46,7 @@ test('a node is not removed without a size for its role, nor if no server would 
   const { context, nextRun, calls } = await provisioned()
   const { servers, agents } = await context.nodes()
   const run = await nextRun({ servers: 1 })
-  await expect(permitRemoval(run, agents[0])).rejects.toThrow('nobody has asked to remove pr-42-agent-1')
+  expect(() => permitRemoval(run, agents[0])).toThrow('nobody has asked to remove pr-42-agent-1')
   calls.clear()
   await expect(removeNode(run, servers[0], { staying: [], isUp: true })).rejects.toThrow(
     'no server would be left',
@@ -75,6 +75,9 @@ test('a service that shows nothing of a cluster has not shown that it is not pro
 
 test('a number of agents is no reason to remove a server', () => {
   const run = { changes: SMALLER }
-  expect(reasonToRemove(run, { role: 'agent' })).toEqual({ because: 'named', by: 'agents' })
-  expect(reasonToRemove(run, { role: 'server' })).toBeUndefined()
+  expect(reasonToRemove(run, { role: 'agent', instanceId: 'i-1' })).toEqual({
+    because: 'named',
+    by: 'agents',
+  })
+  expect(reasonToRemove(run, { role: 'server', instanceId: 'i-2' })).toBeUndefined()
 })

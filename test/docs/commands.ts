@@ -104,7 +104,7 @@ function commandFault(line: string): string | undefined {
   const [first, ...rest] = wordsOf(line)
   if (first === 'npm') return npmFault(rest)
   const files = [
-    ...(first === 'node' ? rest.slice(0, 1) : []),
+    ...(first === 'node' && rest[0] !== '-' ? rest.slice(0, 1) : []),
     ...line.matchAll(/\b(?:policies|schema|templates|bin)\/[\w/.-]+\.\w+/g),
   ]
   const missing = files.map(String).filter((file) => !existsSync(join(root, file)))

@@ -7,10 +7,8 @@ describe('rke2-version on a running cluster', () => {
   const OLDER = `${ONE} --rke2-version v1.35`
 
   test.each([
-    ['up', 'v1.36', 'upgrade shop --rke2-version v1.36'],
-    ['up', 'v1.35.99', 'upgrade shop --rke2-version v1.35.99+rke2r1'],
     ['up', 'v1.34', 'can’t be downgraded'],
-    ['uses provision-nodes', 'v1.36', 'leave out rke2-version'],
+    ['uses provision-nodes', 'v1.36', 'the root action with rke2-version: v1.36'],
   ])('%s refuses %s, and neither extends nor deletes the cluster', async (command, version, advice) => {
     const { refused } = await running(OLDER)
     const line = `${command} shop --rke2-version ${version} --ttl 30d --teardown always`
@@ -28,7 +26,7 @@ describe('rke2-version on a running cluster', () => {
     },
   )
 
-  test('is refused while an agent is behind, and accepted after the upgrade', async () => {
+  test('is refused by provision-nodes while an agent is behind', async () => {
     const { account, machines, ok, refused } = await running(OLDER)
     await ok('upgrade shop --rke2-version v1.36 --checks api')
     await ok('up shop --rke2-version v1.36 --checks api')
@@ -38,17 +36,17 @@ describe('rke2-version on a running cluster', () => {
     ]
     account.scripts['running-nodes'] = () => ({ leads: true, groups })
     await refused(
-      'up shop --rke2-version v1.36',
+      'uses provision-nodes shop --rke2-version v1.36',
       'version-mismatch',
       'v1.35.4+rke2r1 and v1.36',
-      'upgrade shop',
     )
   })
 
-  test('is an obstacle in a plan, which shows the upgrade', async () => {
-    const { outputs, text } = await (await running(OLDER)).ok('plan shop --rke2-version v1.36 --json')
-    expect(JSON.parse(outputs.obstacles)).toEqual([expect.stringContaining('not v1.36')])
-    expect(text).toContain('Plan for upgrade')
+  test('is an obstacle in a plan only if it is a downgrade', async () => {
+    const { ok } = await running(OLDER)
+    const plan = async (version) => (await ok(`plan shop --rke2-version ${version} --json`)).outputs
+    expect(await plan('v1.36')).toMatchObject({ obstacles: '[]', changes: '4' })
+    expect(JSON.parse((await plan('v1.34')).obstacles)).toEqual([expect.stringContaining('not v1.34')])
   })
 })
 
@@ -78,51 +76,38 @@ describe('a pending setting', () => {
     return /pending: ([^;]*)/.exec(outputs.caveats)?.[1]
   }
 
-  test.each(
-    [
-      ['agent-instance-type', 'm7i.large'],
-      ['agent-capacity-type', 'spot'],
-      ['node-groups', "'[{name: agents, count: 1, capacity-type: spot}]'", 'agent-capacity-type'],
-    ].map(([input, value, name = input]) => [input, value, name]),
-  )('%s is a caveat of every run, until the agent is replaced', async (input, value, name) => {
+  const store = async (played: Played, options: string) => {
+    await played.ok(`uses provision-nodes+join-servers shop --config '${options}'`)
+    return pendingAfter(played, 'uses verify-ha shop')
+  }
+
+  test.each([
+    ['agent-instance-type: m7i.large', 'agent-instance-type'],
+    ['agent-capacity-type: spot', 'agent-capacity-type'],
+    ['node-groups: [{name: agents, count: 1, capacity-type: spot}]', 'agent-capacity-type'],
+    ['rke2-config: {debug: true}', 'rke2-config'],
+    ['registries: {mirrors: {docker.io: {endpoint: [https://mirror.example]}}}', 'registries'],
+    ['tags: team=shop', 'tags'],
+    ['server-labels: team=shop', 'server-labels'],
+  ])('%s of the six actions is a caveat, and shown by list, until up has run', async (config, name) => {
     const played = await running()
-    expect(await pendingAfter(played, `uses cluster shop --${input} ${value}`)).toBe(name)
-    expect(await pendingAfter(played, `uses cluster shop --${input} ${value}`)).toBe(name)
-    expect(await pendingAfter(played, 'uses verify-ha shop')).toBe(name)
-    await played.lose('shop-agent-1')
+    expect(await store(played, config)).toBe(name)
+    expect((await played.ok('list')).text).toContain(`pending: ${name}`)
     expect(await pendingAfter(played, 'uses cluster shop')).toBeUndefined()
   })
 
   test('is no caveat once it is taken back', async () => {
     const played = await running()
-    expect(await pendingAfter(played, 'uses cluster shop --volume-size 50 --tags team=shop')).toBe(
-      'volume-size, tags',
-    )
-    expect(await pendingAfter(played, 'uses cluster shop --volume-size 60')).toBe('volume-size, tags')
-    expect(
-      await pendingAfter(played, `uses cluster shop --volume-size 30 --config 'tags: ""'`),
-    ).toBeUndefined()
+    expect(await store(played, 'volume-size: 50')).toBe('volume-size')
+    expect(await store(played, 'volume-size: 60')).toBe('volume-size')
+    expect(await store(played, 'volume-size: 30')).toBeUndefined()
   })
 
-  test('that needs a restart is a caveat until the upgrade', async () => {
-    const played = await running()
-    expect(await pendingAfter(played, "uses cluster shop --rke2-config 'debug: true'")).toBe('rke2-config')
-    expect(await pendingAfter(played, 'uses upgrade shop')).toBeUndefined()
-  })
-
-  test('registries are a caveat until all nodes are restarted', async () => {
-    const played = await running()
-    const option = "--registries '{mirrors: {docker.io: {endpoint: [https://mirror.example]}}}'"
-    expect(await pendingAfter(played, `uses cluster shop ${option}`)).toBe('registries')
-    expect(await pendingAfter(played, 'uses upgrade shop')).toBe('registries')
-    expect(await pendingAfter(played, 'uses upgrade shop --restart true')).toBeUndefined()
-  })
-
-  test('fewer agents are a caveat until scale has removed one', async () => {
+  test('fewer agents are a caveat until a run with that size has removed one', async () => {
     const played = await running('--servers 1 --agents 2')
-    expect(await pendingAfter(played, 'uses cluster shop --agents 1')).toBe('agents')
-    await played.ok('scale shop --agents 1')
-    expect(await pendingAfter(played, 'uses verify-ha shop')).toBeUndefined()
+    expect(await store(played, 'agents: 1')).toBe('agents')
+    expect(await pendingAfter(played, 'uses cluster shop')).toBe('agents')
+    expect(await pendingAfter(played, 'uses cluster shop --agents 1')).toBeUndefined()
   })
 
   test('given to provision-nodes is a caveat of verify-ha', async () => {

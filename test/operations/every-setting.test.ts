@@ -21,7 +21,7 @@ const inCilium = (text: RegExp) => (played: Played) =>
 const inBackups = (key: string, value: unknown) => (played: Played) =>
   played.machines().some(({ backup }) => backup?.[key] === value)
 /** It describes how later runs work, and nothing that exists. */
-const isStored = (name: string, value: string) => (played: Played) =>
+const isStored = (name: string, value: unknown) => (played: Played) =>
   JSON.parse(played.account.readParameter('/rke2-action/settings.shop/1'))[name] === value
 
 const APPLIED: Changes = {
@@ -57,36 +57,57 @@ const APPLIED: Changes = {
 /** It doesn't go with `node-groups`. */
 const APPLIED_TOO: Changes = { agents: ['2', ({ names }) => names().includes('shop-agent-2')] }
 
-const REPORTED: Changes = {
-  'server-instance-type': ['m7i.large', LISTED],
-  'agent-instance-type': ['m7i.large', LISTED],
-  'agent-capacity-type': ['spot', LISTED],
-  'node-setup': ['modprobe nfs', /node-setup has not run on shop-/],
-  'volume-size': ['50', LISTED],
-  image: ['ubuntu-22.04', LISTED],
-  'baked-image': ['false', LISTED],
-  'allowed-cidrs': ['203.0.113.0/24', inGroups('203.0.113.0/24')],
-  'tls-san': ['api.example.com', LISTED],
-  'create-endpoints': ['true', /create-endpoints: none are created/],
-  'min-zones': ['2', LISTED],
-  network: ['wan', LISTED],
-  tags: ['team=shop', LISTED],
-  'rke2-version': ['latest', /rke2-version latest .*upgrade shop --rke2-version latest/],
-  'server-taints': ['none', LISTED],
-  'server-labels': ['team=shop', LISTED],
-  'agent-labels': ['team=shop', LISTED],
-  'agent-taints': ['team=shop:PreferNoSchedule', LISTED],
-  'rke2-config': ['{debug: true}', LISTED],
-  'rke2-server-config': ['{etcd-expose-metrics: true}', LISTED],
-  'rke2-agent-config': ['{kubelet-arg: [max-pods=200]}', LISTED],
-  registries: ['{mirrors: {docker.io: {endpoint: [https://mirror.example]}}}', LISTED],
-  'audit-policy': ['{apiVersion: audit.k8s.io/v1, kind: Policy, rules: [{level: Metadata}]}', LISTED],
-  'backup-keep': ['5', /backup-keep has no effect without backup-to/],
+const onAll = (role: string, test: (machine) => unknown) => (played: Played) =>
+  played.machines().every((machine) => !machine.role.includes(role) || test(machine))
+const inConfig = (role: string, text: string) => onAll(role, ({ config }) => has(config, text))
+const onNodes =
+  (role: string, kind: string, item: string, isSet = true) =>
+  (played: Played) =>
+    Object.values(played.account.fleet.datastores)
+      .flatMap(({ nodes }) => Object.values(nodes))
+      .every((node) => node.role !== role || node[kind].includes(item) === isSet)
+
+const BY_RESTART: Changes = {
+  'tls-san': ['api.example.com', inConfig('server', 'api.example.com')],
+  network: ['wan', inConfig('server', 'election-timeout')],
+  tags: ['team=shop', onAll('', ({ tags }) => tags.team === 'shop')],
+  'server-taints': ['none', onNodes('server', 'taints', 'CriticalAddonsOnly=true:NoExecute', false)],
+  'server-labels': ['team=shop', onNodes('server', 'labels', 'team=shop')],
+  'agent-labels': ['team=shop', onNodes('agent', 'labels', 'team=shop')],
+  'agent-taints': ['team=shop:PreferNoSchedule', onNodes('agent', 'taints', 'team=shop:PreferNoSchedule')],
+  'rke2-config': ['{debug: true}', inConfig('', '"debug":true')],
+  'rke2-server-config': ['{etcd-expose-metrics: true}', inConfig('server', 'etcd-expose-metrics')],
+  'rke2-agent-config': ['{kubelet-arg: [max-pods=200]}', inConfig('agent', 'max-pods=200')],
+  registries: [
+    '{mirrors: {docker.io: {endpoint: [https://mirror.example]}}}',
+    ({ account }) => account.sent.some((one) => one.name === 'upgrade-rke2' && has(one, 'mirror.example')),
+  ],
+  'audit-policy': [
+    '{apiVersion: audit.k8s.io/v1, kind: Policy, rules: [{level: Metadata}]}',
+    inConfig('server', 'audit-policy-file'),
+  ],
 }
 
-/** These don't go with some of the others. */
-const REPORTED_TOO: Changes = {
-  'security-group-ids': ['sg-0123456789abcdef0', LISTED],
+const BY_REPLACEMENT: Changes = {
+  'server-instance-type': ['m7i.large', onAll('server', ({ type }) => type === 'm7i.large')],
+  'agent-instance-type': ['m7i.large', onAll('agent', ({ type }) => type === 'm7i.large')],
+  'agent-capacity-type': [
+    'spot',
+    (played) =>
+      onAll('agent', ({ instanceId }) => played.world.instances.get(instanceId).spotRequestId)(played),
+  ],
+  'node-setup': ['modprobe nfs', onAll('', ({ setup }) => setup === 'modprobe nfs')],
+  'volume-size': ['50', onAll('', ({ volumeSize }) => volumeSize === 50)],
+  image: ['amazon-linux-2023', /replace shop-agent-1 .*image/],
+}
+
+const REPORTED: Changes = {
+  'baked-image': ['false', isStored('baked-image', false)],
+  'allowed-cidrs': ['203.0.113.0/24', inGroups('203.0.113.0/24')],
+  'create-endpoints': ['true', /create-endpoints: none are created/],
+  'min-zones': ['2', LISTED],
+  'rke2-version': ['latest', /rke2-version latest .*upgrade shop --rke2-version latest/],
+  'backup-keep': ['5', /backup-keep has no effect without backup-to/],
   protect: ['true', ({ daysLeft }) => daysLeft().every((days) => days > 1000)],
 }
 
@@ -144,8 +165,8 @@ const optionsOf = (changes: Changes) =>
 
 /** The settings that `up` has neither applied nor named as expected. */
 async function ignoredBy(played: Played, changes: Changes): Promise<string[]> {
-  played.account.scripts['node-setup'] = () => ({ state: 'too-late' })
-  const { text } = await played.ok(`up shop --checks api ${optionsOf(changes)}`)
+  const { text } = await played.ok(`up shop --checks api,nodes --confirm shop ${optionsOf(changes)}`)
+  expect(text).not.toContain('pending: ')
   const listed = text.slice(text.indexOf('These changes are not applied:'))
   return Object.entries(changes).flatMap(([name, [, result]]) => {
     if (result === LISTED) return new RegExp(`^\\s+${name}: `, 'm').test(listed) ? [] : name
@@ -154,22 +175,23 @@ async function ignoredBy(played: Played, changes: Changes): Promise<string[]> {
 }
 
 test('every setting is in a table', () => {
-  // images.test.ts and update-manifests.test.ts give the other two to a running cluster.
+  // images.test.ts, update-manifests.test.ts and replacing.test.ts give the other three to a running cluster.
   const tables = {
     ...APPLIED,
     ...APPLIED_TOO,
     ...REPORTED,
-    ...REPORTED_TOO,
+    ...BY_RESTART,
+    ...BY_REPLACEMENT,
     ...ON_OWN_MACHINES,
     ...REFUSED,
     ...REFUSED_ON_OWN_MACHINES,
   }
-  expect(new Set([...Object.keys(tables), ...OF_THE_RUN, 'images', 'manifests'])).toEqual(
-    new Set(Object.keys(entries)),
-  )
+  expect(
+    new Set([...Object.keys(tables), ...OF_THE_RUN, 'images', 'manifests', 'security-group-ids']),
+  ).toEqual(new Set(Object.keys(entries)))
 })
 
-test.each(Object.entries({ APPLIED, APPLIED_TOO, REPORTED, REPORTED_TOO }))(
+test.each(Object.entries({ APPLIED, APPLIED_TOO, BY_RESTART, BY_REPLACEMENT, REPORTED }))(
   'a running cluster gets each setting, or the run says why not: %s',
   async (_, changes) => {
     expect(await ignoredBy(await running('--servers 1 --agents 1'), changes)).toEqual([])
@@ -179,8 +201,8 @@ test.each(Object.entries({ APPLIED, APPLIED_TOO, REPORTED, REPORTED_TOO }))(
 test.each([`${SHARED_TOKEN}-small`, `${HASHED_SETTINGS}-small`])(
   'a cluster of an earlier release gets each setting, or the run says why not: %s',
   async (from) => {
-    const names = ['network', 'registries', 'audit-policy', 'node-setup', 'tags']
-    const changes = Object.entries(REPORTED).filter(([name]) => names.includes(name))
+    const names = ['network', 'registries', 'audit-policy', 'tags']
+    const changes = Object.entries(BY_RESTART).filter(([name]) => names.includes(name))
     expect(await ignoredBy(await start({ from }), Object.fromEntries(changes))).toEqual([])
   },
 )
@@ -214,18 +236,17 @@ test('the other settings are refused by name', async () => {
   expect(machines()).toEqual(before)
 })
 
-test('new registries are reported, also by plan, and reach the next node', async () => {
+test('new registries are not shown, and reach the next node too', async () => {
   const { ok, account } = await running()
   const option = "--registries '{configs: {a.example: {auth: {username: ci, password: hunter2}}}}'"
   for (const command of ['plan', 'up']) {
     const { text } = await ok(`${command} shop ${option}`)
-    expect(text).toMatch(/registries: only nodes that join from now on/)
+    expect(text).toContain('registries.yaml of every node changes')
     expect(text).not.toContain('hunter2')
   }
-  expect((await ok(`up shop ${option}`)).text).toContain('pending: registries')
   const { scripts } = await ok('scale shop --agents 2')
   expect(has(scripts, 'hunter2')).toBe(true)
-  expect((await ok(`up shop --config 'registries: ""'`)).text).toMatch(/registries: only nodes/)
+  await ok(`up shop --config 'registries: ""'`)
   expect(account.readParameter('/rke2-action/shop/registries')).toBe('{}')
 })
 

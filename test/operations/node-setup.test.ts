@@ -42,7 +42,9 @@ test('node-setup runs on all nodes before that of a group, later only on new mac
   await ok(`scale shop ${groups(2)}`)
   expect(taken()).toEqual(['shop-agent-3: echo all', 'shop-agent-3: echo gpu'])
   for (const _ of ['first', 'second'])
-    expect((await ok("up shop --node-setup 'echo new'")).text).toContain('node-setup has not run on shop-')
+    expect((await ok("uses provision-nodes shop --node-setup 'echo new'")).text).toContain(
+      'node-setup has not run on shop-',
+    )
   expect(taken()).toEqual([])
 })
 
@@ -61,7 +63,7 @@ test('a failure names the node and its last lines, RKE2 does not start, and a co
       .map(nodeName),
   ).toEqual(['shop-server-1'])
   taken()
-  await ok(`up shop ${ONE} --node-setup 'echo fixed'`)
+  await ok(`uses provision-nodes+join-agents shop --node-setup 'echo fixed'`)
   expect(taken()).toEqual(['shop-agent-1: echo fixed'])
 })
 

@@ -78,10 +78,8 @@ describe('a running component that a new file leaves out', () => {
   })
 })
 
-test('after up with a smaller group, its advice removes the extra machine', async () => {
+test('up with a smaller group removes the extra machine', async () => {
   const { ok, names } = await running(`${SERVER} ${groups('{name: gpu, count: 2}')}`)
-  const { text } = await ok(`up shop ${groups(GPU)}`)
-  const [, scale] = /run rke2-action (.*), and give it the same node-groups/.exec(text)
-  await ok(`${scale} ${groups(GPU)}`)
+  await ok(`up shop ${groups(GPU)}`)
   expect(names()).toHaveLength(2)
 })

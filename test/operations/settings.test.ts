@@ -19,9 +19,9 @@ test('save keeps the settings for its copies', async () => {
   expect(machines('test').map(({ type }) => type)).toEqual(machines('shop').map(({ type }) => type))
 })
 
-test('a smaller size that up has stored is no order for scale', async () => {
+test('a smaller size that provision-nodes has stored is no order for scale', async () => {
   const { ok, names } = await running('--servers 1 --agents 2')
-  expect((await ok('up shop --agents 1')).text).toContain('scale shop --agents 1')
+  expect((await ok('uses provision-nodes shop --agents 1')).text).toContain('the root action with agents: 1')
   await ok('scale shop --servers 3')
   expect(names()).toHaveLength(5)
   await ok('scale shop --agents 1')
@@ -30,9 +30,9 @@ test('a smaller size that up has stored is no order for scale', async () => {
 
 test('what applies to new machines reaches those of later runs', async () => {
   const { ok, machines } = await running()
-  expect((await ok('up shop --agent-instance-type m7i.large --volume-size 100')).text).toMatch(
-    /volume-size: 30 → 100/,
-  )
+  expect(
+    (await ok('uses provision-nodes shop --agent-instance-type m7i.large --volume-size 100')).text,
+  ).toMatch(/volume-size: 30 → 100/)
   await ok('scale shop --agents 2')
   expect(machines().map(({ type, volumeSize }) => `${type} ${volumeSize}`)).toEqual([
     't3.large 30',
@@ -54,7 +54,7 @@ test.each(['SIGINT', 'SIGKILL'])(
     const { ok, run, machines } = await running()
     await run("upgrade shop --rke2-config 'debug: true'", { signal, at: /upgrade-rke2/ })
     expect((await ok('backup shop --on-server')).text).toMatch(
-      /not all nodes have the new rke2-config.* upgrade shop/,
+      /not all nodes have the new rke2-config.* up shop/,
     )
     await ok('upgrade shop')
     expect(machines().map(({ config }) => config.debug)).toEqual([true, true])
@@ -78,27 +78,15 @@ test.each(['upgrade shop --restart', 'scale shop --agents 2', 'backup shop --on-
   },
 )
 
-test('plan has the steps of the dry runs of scale and upgrade, and changes nothing', async () => {
-  const { ok, machines } = await running('--servers 1 --agents 2 --rke2-version v1.35')
-  const before = machines()
-  const { text } = await ok('plan shop --agents 1 --rke2-version v1.36')
-  for (const line of ['scale shop --agents 1', 'upgrade shop --rke2-version v1.36']) {
-    const steps = JSON.parse((await ok(`${line} --dry-run --json`)).outputs.steps)
-    expect(steps).not.toEqual([])
-    for (const [at, step] of steps.entries()) expect(text).toContain(`${at + 1}. ${step}`)
-  }
-  expect(machines()).toEqual(before)
-})
-
-test('plan names what up would repair, and why upgrade would refuse', async () => {
-  const { ok, account } = await running('--servers 1 --agents 2')
+test('plan names what up would repair, before it can plan an upgrade', async () => {
+  const { ok, account } = await running('--servers 1 --agents 2 --rke2-version v1.35')
   account.scripts['running-nodes'] = () => ({
     leads: true,
     groups: [{ version: 'v1.35.4+rke2r1', names: [['shop-server-1'], ['shop-agent-1']] }],
   })
   const { text } = await ok('plan shop --rke2-version v1.36')
   expect(text).toMatch(/1\. restart RKE2 to re-register the deleted Node on shop-agent-2/)
-  expect(text).toMatch(/No plan for upgrade: shop-agent-2: not registered/)
+  expect(text).toMatch(/2\. repair the cluster, and then plan/)
 })
 
 test('up stores no size that scale would refuse', async () => {
@@ -132,11 +120,12 @@ test('without a quorum nothing is launched, also for fewer servers or after an i
   await refused('up shop', 'quorum-lost', /Nothing was launched.*recover shop/)
 })
 
-test.each(['up shop', 'verify shop'])('%s names a change of a setting that has stopped', async (line) => {
+test('verify names a change of a setting that has stopped, and up finishes it', async () => {
+  const line = 'verify shop'
   const { ok, run } = await running()
   await run("upgrade shop --rke2-config 'debug: true'", { signal: 'SIGINT', at: /upgrade-rke2/ })
-  expect((await ok(line)).text).toMatch(/not all nodes have the new rke2-config.* upgrade shop/)
-  await ok('upgrade shop')
+  expect((await ok(line)).text).toMatch(/not all nodes have the new rke2-config.* up shop/)
+  await ok('up shop')
   expect((await ok(line)).text).not.toContain('not all nodes')
 })
 

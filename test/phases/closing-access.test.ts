@@ -141,7 +141,7 @@ describe('the address of runner', () => {
   })
 })
 
-test('removing one of security-group-ids fails until no machine has it', async () => {
+test('removing one of security-group-ids fails in provision-nodes until no machine has it', async () => {
   const played = await start()
   const [VpcId] = played.world.network.vpcs.keys()
   const [{ GroupId }] = await played.call('ec2', 'CreateSecurityGroup', {
@@ -151,7 +151,7 @@ test('removing one of security-group-ids fails until no machine has it', async (
   })
   await played.ok(`up ${AGAIN} ${ONE} --ttl 4h --security-group-ids ${GroupId}`)
   await played.refused(
-    `up ${AGAIN} --security-group-ids none`,
+    'uses provision-nodes shop --security-group-ids none',
     'security-group-attached',
     'modify-instance-attribute',
   )
@@ -168,6 +168,6 @@ test('a bucket that leaves rke2-config leaves the servers’ role with the upgra
   const rights = () =>
     JSON.stringify([...world.roles.values()], (_, value) => (value instanceof Map ? [...value] : value))
   expect(rights()).toContain('s3:::acme')
-  await ok(`upgrade ${AGAIN} --rke2-server-config '{debug: true}'`)
+  await ok(`upgrade ${AGAIN} --rke2-server-config '{etcd-s3: false}'`)
   expect(rights()).not.toContain('s3:::acme')
 })

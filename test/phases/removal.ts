@@ -5,7 +5,14 @@ import type { Context } from '../../src/context/context.ts'
 export const reason = { because: 'named', by: 'cluster-name' } as const
 
 /** The changes of a run that gives a smaller number of agents. */
-export const SMALLER = { chosen: { agents: 1 }, cilium: [], unknown: [] }
+export const SMALLER = {
+  chosen: { agents: 1 },
+  cilium: [],
+  unknown: [],
+  reverted: [],
+  ordered: [],
+  outdated: new Map(),
+}
 
 /** What a teardown or a sweep of a context's cluster needs. */
 export const removalOf = ({ aws, clock, log, run, signal, spec }: Context, more: object = {}) => ({

@@ -13,7 +13,7 @@ import type { InputsOf, IoOf } from '../../runtime/define-action.ts'
 import { firstLineOf } from '../../runtime/errors.ts'
 import { parseInputs } from '../../runtime/inputs.ts'
 import { previewSpec } from '../../settings/read-request.ts'
-import { finishVerification } from '../verify-ha/finish-verification.ts'
+import { awaitsVerdict, finishVerification } from '../verify-ha/finish-verification.ts'
 import type { cluster } from './definition.ts'
 
 /** Creates a cluster, runs the user's command with it, and then the action's post step. */
@@ -54,7 +54,11 @@ const useThenVerify =
   async (run) => {
     const used = await useProgram(run)
     if (inputs['wait-for'] === 'verified' || run.signal.aborted) return used
-    const verify = { ...action, run: (_: unknown, io: IoOf<typeof cluster>) => finishVerification(io) }
+    const verify = {
+      ...action,
+      run: (_: unknown, io: IoOf<typeof cluster>) =>
+        awaitsVerdict(io) ? finishVerification(io) : Promise.resolve(),
+    }
     const ending = await runPrinted(verify, inputs, run)
     if (!ending.failed) return used
     const exitCode = used.exitCode || exitCodeOf(ending, run.session, run.signal)

@@ -1,10 +1,10 @@
 import { defineOperation, endJob, runInFrame } from '../../entry/define-operation.ts'
-import { confirmTtlInput, inputsOf } from '../../entry/inputs-of.ts'
+import { confirmChangeInput, inputsOf } from '../../entry/inputs-of.ts'
 import { clusterOutputs, costOutput, nameOutput, reportOutputs } from '../../entry/outputs.ts'
 import { cloudInput } from '../../settings/table/cloud-input.ts'
 import { inputs } from '../../settings/table/inputs.ts'
 import { jobStatusInput } from '../../settings/table/lifetime.ts'
-import { verifyInputs, waitForInput } from '../verify-ha/verify-inputs.ts'
+import { changeInputs, verifyInputs, waitForInput } from '../verify-ha/verify-inputs.ts'
 
 /** The root action: brings the whole cluster up in one process, and proves that it is highly available. */
 export const cluster = defineOperation({
@@ -13,14 +13,18 @@ export const cluster = defineOperation({
   description:
     'Creates and tests an RKE2 cluster with Cilium: on the runner without an account, or highly available on AWS without SSH.',
   icon: 'layers',
-  inputs: inputsOf({
-    ...cloudInput,
-    ...inputs,
-    ...confirmTtlInput,
-    ...waitForInput,
-    ...verifyInputs,
-    ...jobStatusInput,
-  }),
+  inputs: inputsOf(
+    {
+      ...cloudInput,
+      ...inputs,
+      ...confirmChangeInput,
+      ...waitForInput,
+      ...verifyInputs,
+      ...changeInputs,
+      ...jobStatusInput,
+    },
+    { measuresChange: true },
+  ),
   withoutName: 'create',
   outputs: {
     ...nameOutput,
@@ -34,7 +38,7 @@ export const cluster = defineOperation({
   post: endJob,
   command: {
     name: 'up',
-    summary: 'Create and verify a cluster, and optionally run a command against it.',
+    summary: 'Create, change or repair a cluster, verify it, and optionally run a command.',
     examples: ['up demo --agents 2 --ttl 4h', 'up demo --teardown always -- npm test'],
     // The exit code of the user's command replaces job-status, and the command `local` replaces cloud.
     omit: ['job-status', 'cloud'],

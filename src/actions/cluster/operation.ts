@@ -3,6 +3,7 @@ import type { ResolvedContext } from '../../context/context.ts'
 import { runSteps } from '../../context/phase.ts'
 import { names } from '../../decisions/state/names.ts'
 import { openApiAccess } from '../../operations/api-access.ts'
+import { applyChanges, type ChangeLimitInputs, finishChanges, forRepair } from '../../operations/changes.ts'
 import { lastStep } from '../../operations/last-step.ts'
 import type { Operation } from '../../operations/operation.ts'
 import type { CostOutput } from '../../operations/outputs.ts'
@@ -18,11 +19,16 @@ import type { Parsed } from '../../runtime/inputs.ts'
 import { pluralize } from '../../runtime/pluralize.ts'
 import { finishRestore } from '../../settings/store-settings.ts'
 import { earlyTestPods } from '../verify-ha/checks/test-pods/early-test-pods.ts'
+import type { ReportOutput } from '../verify-ha/publish-report.ts'
 import { outlivesCredentials, verifyOptions } from '../verify-ha/verify-inputs.ts'
 import type { Verification } from '../verify-ha/verify-run.ts'
 
-/** The whole chain in one process: brings the cluster up, then proves that it is highly available. */
-export const up: Operation<Parsed<Verification>, UpPlan, CostOutput | 'kubeconfig-path'> = {
+type UpInputs = Parsed<
+  Verification & ChangeLimitInputs & { confirm?: string | undefined; 'drain-timeout'?: number | undefined }
+>
+
+/** The whole chain in one process: brings the cluster up, gives it the settings that have changed, and then proves that it is highly available. */
+export const up: Operation<UpInputs, UpPlan, CostOutput | ReportOutput | 'kubeconfig-path'> = {
   ...upPlanner,
   // Only the phases share the answers of scripts that read. Checks, drills and changes must see how the nodes change.
   prepareRunner(context) {
@@ -31,7 +37,10 @@ export const up: Operation<Parsed<Verification>, UpPlan, CostOutput | 'kubeconfi
     return runner
   },
   isShort: (inputs, io) => !outlivesCredentials(verifyOptions(inputs, io)),
-  work(plan, inputs, io) {
+  work(plan, given, io) {
+    const changes = plan.changes?.steps.length ? plan.changes : undefined
+    // What was measured during a change belongs in the report, so the verdict can't wait.
+    const inputs = changes ? { ...given, 'wait-for': 'verified' as const } : given
     const noteSettings = async ({ changes, spec }: ResolvedContext) => {
       if (io.isWholeJob) return
       const seen = hashSettings(changes.chosen, inputs.given)
@@ -49,9 +58,16 @@ export const up: Operation<Parsed<Verification>, UpPlan, CostOutput | 'kubeconfi
       ...(verifiesNow && { awaitSystem, startTestPods: testPods.start }),
     }
     const startCluster = (context: ResolvedContext) =>
-      runSteps([() => runStart(context, start), { if: 'failure', run: testPods.delete }])
+      runSteps([() => runStart(forRepair(context, changes), start), { if: 'failure', run: testPods.delete }])
     return {
-      phases: [noteSettings, announceNodes, startCluster, finishRestore],
+      phases: [
+        noteSettings,
+        announceNodes,
+        startCluster,
+        finishRestore,
+        ...(plan.changes && !changes ? [finishChanges] : []),
+      ],
+      change: changes && applyChanges(changes, inputs, io),
       ...ending,
       verify: {
         ...inputs,

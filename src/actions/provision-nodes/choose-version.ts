@@ -54,16 +54,40 @@ async function findVersion(context: ResolvedContext, { servers, agents }: Cluste
   return known
 }
 
-/** The error for a minor or exact `rke2-version` that not all machines of an existing cluster run; undefined if they do. */
-export async function findVersionConflict(context: ResolvedContext): Promise<UserError | undefined> {
+/**
+ * The version to upgrade to, if not all nodes run the minor or exact `rke2-version`. A channel or a new patch of the same minor is no order.
+ * @throws UserError if that would be a downgrade, or the machines of a new cluster were launched for another version
+ */
+export async function findOtherVersion(context: ResolvedContext): Promise<string | undefined> {
+  const versions = await findConflictingVersions(context)
+  const { rke2Version: asked = '' } = context.spec
+  const newest = versions.at(-1)
+  if (!newest) return undefined
+  // An interrupted upgrade goes on to the patch that it has begun with.
+  if (!excludes(asked, newest)) return newest
+  if (isOlder(asked.includes('+') ? asked : `${asked}.0+rke2r1`, newest))
+    throw mismatch(context, versions, `RKE2 can’t be downgraded, so set ${settingOf('rke2-version', newest)}`)
+  return asked
+}
+
+/** For the runs that don't upgrade. @throws UserError unless all nodes run the minor or exact `rke2-version` */
+export async function assertSameVersion(context: ResolvedContext): Promise<void> {
+  if (!(await findOtherVersion(context))) return
+  const up = step('cluster', { 'rke2-version': context.spec.rke2Version ?? '' })
+  throw mismatch(context, await findConflictingVersions(context), `To upgrade the cluster, run ${up}`)
+}
+
+/** The versions that run, the oldest first; empty if all fit `rke2-version`. */
+async function findConflictingVersions(context: ResolvedContext): Promise<string[]> {
   const { changes, copy, spec } = context
   const asked = spec.rke2Version
-  if (copy || !asked?.startsWith('v')) return undefined
+  if (copy || !asked?.startsWith('v')) return []
   const nodes = await context.nodes()
   const launched = nodes.servers.flatMap(({ rke2Version }) => rke2Version || [])
   if (changes.progress !== 'started') {
     const other = launched.find((version) => excludes(asked, version))
-    return other ? launchedForAnother(spec, other) : undefined
+    if (other) throw launchedForAnother(spec, other)
+    return []
   }
   // After an interrupted upgrade, only the agents may be behind.
   const [running] = await askServers(context, nodes, runningNodes())
@@ -72,21 +96,17 @@ export async function findVersionConflict(context: ResolvedContext): Promise<Use
   )
   const agentVersions = ofAgents.flatMap(({ version }) => version || [])
   const versions = distinct([...launched, ...agentVersions]).toSorted(compareVersions)
-  const newest = versions.at(-1)
-  if (!newest || !versions.some((version) => excludes(asked, version))) return undefined
-  const askedRelease = asked.includes('+') ? asked : `${asked}.0+rke2r1`
-  const isDowngrade = excludes(asked, newest) && isOlder(askedRelease, newest)
-  const advice = isDowngrade
-    ? `RKE2 can’t be downgraded, so set ${settingOf('rke2-version', newest)}`
-    : `To upgrade the cluster, run ${step('upgrade', { 'rke2-version': asked })}`
-  return new UserError(
-    `rke2-version: ${spec.clusterName} runs RKE2 ${versions.join(' and ')}, not ${asked}`,
+  return versions.some((version) => excludes(asked, version)) ? versions : []
+}
+
+const mismatch = ({ spec }: Context, versions: readonly string[], advice: string) =>
+  new UserError(
+    `rke2-version: ${spec.clusterName} runs RKE2 ${versions.join(' and ')}, not ${spec.rke2Version}`,
     {
       code: 'version-mismatch',
       hint: `Nothing was changed. ${advice}. To use or repair the cluster as it is, leave out rke2-version.`,
     },
   )
-}
 
 const launchedForAnother = (spec: Context['spec'], known: string) => {
   const message = `rke2-version: the machines of ${spec.clusterName} were launched for RKE2 ${known}, not for ${spec.rke2Version}`

@@ -1,5 +1,5 @@
 import type { Context, ResolvedContext } from '../../context/context.ts'
-import type { Permit } from '../../context/destroy.ts'
+import { type Permit, reasonToRemove } from '../../context/destroy.ts'
 import { confirmTokens, ensureToken } from '../../context/ensure-token.ts'
 import { reportCaller } from '../../context/open-context.ts'
 import { ownership } from '../../context/ownership.ts'
@@ -11,6 +11,7 @@ import {
   type ClusterNodes,
   idsOf,
   isLockedByUs,
+  isStaying,
 } from '../../decisions/state/nodes.ts'
 import { clusterTags } from '../../decisions/state/tags.ts'
 import { isPublicSource } from '../../decisions/values/version.ts'
@@ -118,17 +119,21 @@ async function registerAndAwait(
   ])
 }
 
-function warnAboutExtraMachines({ spec, log }: Context, nodes: ClusterNodes): void {
-  const roles = (['servers', 'agents'] as const).filter((role) => nodes[role].length > spec[role])
-  const more = roles.map((role) => pluralize(nodes[role].length - spec[role], `more ${role.slice(0, -1)}`))
+function warnAboutExtraMachines(context: ResolvedContext, nodes: ClusterNodes): void {
+  const { spec, log, changes } = context
+  const kept = (role: 'servers' | 'agents') =>
+    nodes[role].filter((node) => isStaying(node) && !(changes.appliesAll && reasonToRemove(context, node)))
+      .length
+  const roles = (['servers', 'agents'] as const).filter((role) => kept(role) > spec[role])
+  const more = roles.map((role) => pluralize(kept(role) - spec[role], `more ${role.slice(0, -1)}`))
   if (!more.length) return
   // A number of agents doesn't say which group is to shrink.
   const byGroups = roles.includes('agents') && spec.nodeGroups.length > 0
   const sizes = roles.filter((role) => role === 'servers' || !byGroups).map((role) => [role, spec[role]])
-  const scale = step('scale', Object.fromEntries(sizes))
+  const up = step('cluster', Object.fromEntries(sizes))
   const groupsAdvice = byGroups ? ', and give it the same node-groups' : ''
   log.warning(
-    `the cluster has ${more.join(' and ')} than requested. To remove the extra machines, run ${scale}${groupsAdvice}`,
+    `the cluster has ${more.join(' and ')} than requested. To remove the extra machines, run ${up}${groupsAdvice}`,
   )
 }
 

@@ -111,7 +111,8 @@ function launchAt(
   }
 }
 
-const isRunning = ({ state, privateIp }: ClusterNode) => state === 'running' && privateIp !== ''
+const isRunning = ({ state, privateIp, isBeingReplaced }: ClusterNode) =>
+  state === 'running' && privateIp !== '' && !isBeingReplaced
 
 /** Waits until every machine of the cluster is running. @returns the machines, because another call may list fewer for a while */
 export async function awaitRunning(context: Context): Promise<ClusterNodes> {

@@ -2,7 +2,7 @@ import type { ResolvedContext } from '../../context/context.ts'
 import { allNodes, type ClusterNodes } from '../../decisions/state/nodes.ts'
 import { UserError } from '../../runtime/errors.ts'
 import { listNodes } from '../../runtime/name-ranges.ts'
-import { thisStep } from '../../runtime/next-step.ts'
+import { step, thisStep } from '../../runtime/next-step.ts'
 import { parseSettings } from '../../settings/stored/kept-settings.ts'
 
 /**
@@ -10,6 +10,8 @@ import { parseSettings } from '../../settings/stored/kept-settings.ts'
  * @throws UserError while a machine has a group that this run removes from `security-group-ids`
  */
 export function assertGroupsDetached({ spec, aws, changes }: ResolvedContext, nodes: ClusterNodes): void {
+  // `up` replaces those machines.
+  if (changes.appliesAll) return
   const before = [parseSettings(changes.stored ?? '{}')['security-group-ids'] ?? []].flat()
   const isRemoved = (id: string) => before.includes(id) && !spec.securityGroupIds.includes(id)
   const affected = allNodes(nodes).filter(({ securityGroups = [] }) => securityGroups.some(isRemoved))
@@ -22,7 +24,7 @@ export function assertGroupsDetached({ spec, aws, changes }: ResolvedContext, no
     `security-group-ids: a group that you removed is still attached to ${listNodes(affected)}`,
     {
       code: 'security-group-attached',
-      hint: `Nothing was changed. Detach it, and then run ${thisStep()} again:\n${commands.join('\n')}`,
+      hint: `Nothing was changed. Run ${step('cluster')} to replace those machines, or detach it and run ${thisStep()} again:\n${commands.join('\n')}`,
     },
   )
 }

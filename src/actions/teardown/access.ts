@@ -1,8 +1,12 @@
 import { names } from '../../decisions/state/names.ts'
 import { tagKeys } from '../../decisions/state/tags.ts'
 import { deleteActivation, deregister } from '../../platform/aws/hybrid-nodes.ts'
-import { deleteOwnInstanceProfile, tagOwnInstanceProfile } from '../../platform/aws/own-instance-profile.ts'
-import { deleteParameters, tagParameter } from '../../platform/aws/parameters.ts'
+import {
+  deleteOwnInstanceProfile,
+  tagOwnInstanceProfile,
+  untagOwnInstanceProfile,
+} from '../../platform/aws/own-instance-profile.ts'
+import { deleteParameters, tagParameter, untagInSsm } from '../../platform/aws/parameters.ts'
 import { unknownAttachmentsError } from '../../platform/aws/role-attachments.ts'
 import { sources } from '../../platform/aws/survey.ts'
 import { UserError } from '../../runtime/errors.ts'
@@ -39,6 +43,9 @@ export const parameters: Kind = {
   async tag({ ssm }, resources, tags) {
     for (const { id } of resources) await tagParameter(ssm, id, tags)
   },
+  async untag({ ssm }, resources, keys) {
+    for (const { id } of resources) await untagInSsm(ssm, 'Parameter', id, keys)
+  },
 }
 
 /** Each role of a cluster has an instance profile with the same name. */
@@ -56,6 +63,10 @@ export const roles: Kind = {
   async tag({ iam }, resources, tags) {
     for (const { id, tags: current } of resources)
       await tagOwnInstanceProfile(iam, id, { cluster: current[tagKeys.cluster] ?? '', tags })
+  },
+  async untag({ iam }, resources, keys) {
+    for (const { id, tags } of resources)
+      await untagOwnInstanceProfile(iam, id, { cluster: tags[tagKeys.cluster] ?? '', keys })
   },
   // Only IAM's eventual consistency is worth a wait.
   giveUp: { afterSeconds: 60, error: (held) => unknownAttachmentsError(resourceIds(held)) },

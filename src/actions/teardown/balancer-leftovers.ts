@@ -5,11 +5,14 @@ import {
   liftDeletionProtection,
 } from '../../platform/balancer/deletion-protection.ts'
 import { deleteLoadBalancer } from '../../platform/balancer/network-balancer.ts'
-import { tagElbResources } from '../../platform/balancer/tagged-balancers.ts'
+import { tagElbResources, untagElbResources } from '../../platform/balancer/tagged-balancers.ts'
 import { deleteTargetGroup } from '../../platform/balancer/target-groups.ts'
 import { type Kind, oneByOne, resourceIds } from './kind.ts'
 
-const tag: Kind['tag'] = ({ elb }, resources, tags) => tagElbResources(elb, resourceIds(resources), tags)
+const tagged: Pick<Kind, 'tag' | 'untag'> = {
+  tag: ({ elb }, resources, tags) => tagElbResources(elb, resourceIds(resources), tags),
+  untag: ({ elb }, resources, keys) => untagElbResources(elb, resourceIds(resources), keys),
+}
 
 /** The cluster's own load balancer, and those that Kubernetes created for Services. Their listeners are deleted with them. */
 export const balancers: Kind = {
@@ -22,7 +25,7 @@ export const balancers: Kind = {
     })
     return true
   }),
-  tag,
+  ...tagged,
 }
 
 /** Only the AWS cloud provider of Kubernetes creates these, for Services, so none has our tags. */
@@ -36,5 +39,5 @@ export const classicBalancers: Kind = {
 export const targetGroups: Kind = {
   ...sources.targetGroups,
   remove: oneByOne(({ elb }, { id }) => deleteTargetGroup(elb, id)),
-  tag,
+  ...tagged,
 }

@@ -2,7 +2,7 @@ import type { Permit } from '../../context/destroy.ts'
 import type { Tags } from '../../decisions/state/tags.ts'
 import type { AwsClients } from '../../platform/aws/clients.ts'
 import type { Leftover } from '../../platform/aws/leftover.ts'
-import { tagResources } from '../../platform/aws/leftovers.ts'
+import { tagResources, untagResources } from '../../platform/aws/leftovers.ts'
 import type { ResourceSource } from '../../platform/aws/survey.ts'
 import { batches } from '../../runtime/batches.ts'
 import type { RunEvent } from '../../runtime/events.ts'
@@ -25,6 +25,8 @@ export interface Kind extends ResourceSource {
   remove?(aws: AwsClients, resources: readonly Leftover[], permit: Permit): Promise<Removal>
   /** Adds tags. Undefined when AWS accepts none after creation, or we create none of this kind. */
   tag?(aws: AwsClients, resources: readonly Leftover[], tags: Tags): Promise<void>
+  /** Removes tags. Defined if `tag` is. */
+  untag?(aws: AwsClients, resources: readonly Leftover[], keys: readonly string[]): Promise<void>
   /** Whether running machines block the deletion of this kind. */
   readonly heldByMachines?: boolean
   /** Set if a resource that is still in use after this time will stay so. */
@@ -57,6 +59,8 @@ export const oneByOne =
 
 export const resourceIds = (resources: readonly Leftover[]): string[] => resources.map(({ id }) => id)
 
-/** Tags any EC2 resource by its id. */
-export const tagInEc2: NonNullable<Kind['tag']> = ({ ec2 }, resources, tags) =>
-  tagResources(ec2, resourceIds(resources), tags)
+/** Any EC2 resource is tagged by its id. */
+export const taggedInEc2: Pick<Kind, 'tag' | 'untag'> = {
+  tag: ({ ec2 }, resources, tags) => tagResources(ec2, resourceIds(resources), tags),
+  untag: ({ ec2 }, resources, keys) => untagResources(ec2, resourceIds(resources), keys),
+}

@@ -7,7 +7,7 @@ import type { Leftover } from '../../platform/aws/leftover.ts'
 import { leftoverOfInstance, sources } from '../../platform/aws/survey.ts'
 import { nodesAre } from '../../runtime/events.ts'
 import { pluralize } from '../../runtime/pluralize.ts'
-import { type Kind, oneByOne, tagInEc2 } from './kind.ts'
+import { type Kind, oneByOne, taggedInEc2 } from './kind.ts'
 
 /** EC2 instances. They block the deletion of their security group until they are terminated. */
 export const machines: Kind = {
@@ -23,7 +23,7 @@ export const machines: Kind = {
     await terminateRunning(aws, cluster, permit)
     return { held: await machines.find(aws, { cluster }), failures: [] }
   },
-  tag: tagInEc2,
+  ...taggedInEc2,
 }
 
 /**
@@ -50,5 +50,5 @@ async function terminateRunning({ ec2 }: AwsClients, cluster: string, permit: Pe
 export const volumes: Kind = {
   ...sources.volumes,
   remove: oneByOne((_, { id }, permit) => permit.deleteVolume(id)),
-  tag: tagInEc2,
+  ...taggedInEc2,
 }

@@ -16,7 +16,7 @@ import { deleteSecurityGroup } from '../../platform/aws/security-groups.ts'
 import { sources } from '../../platform/aws/survey.ts'
 import { distinct } from '../../runtime/distinct.ts'
 import { firstLineOf, UserError } from '../../runtime/errors.ts'
-import { type Kind, oneByOne, type Removal, resourceIds, tagInEc2 } from './kind.ts'
+import { type Kind, oneByOne, type Removal, resourceIds, taggedInEc2 } from './kind.ts'
 
 const closeGroups = oneByOne(({ ec2 }, { id }) => revokeIngress(ec2, id).then(() => true))
 const deleteGroups = oneByOne(({ ec2 }, { id }) => deleteSecurityGroup(ec2, id))
@@ -31,7 +31,7 @@ export const securityGroups: Kind = {
     const { held, failures } = await breakCycles(aws, deleted.held)
     return { held, failures: [...closed.failures, ...deleted.failures, ...failures] }
   },
-  tag: tagInEc2,
+  ...taggedInEc2,
   heldByMachines: true,
   async holders({ ec2 }, { id }) {
     const [used, references] = await Promise.all([
@@ -67,7 +67,7 @@ async function breakCycles({ ec2, region }: AwsClients, held: readonly Leftover[
 /** Network interfaces are deleted with their machine. */
 export const interfaces: Kind = {
   ...sources.interfaces,
-  tag: tagInEc2,
+  ...taggedInEc2,
 }
 
 /** Endpoints that were created for the cluster in the user's VPC. They cost money by the hour. */
@@ -77,21 +77,21 @@ export const endpoints: Kind = {
     const shown = await deleteEndpoints(ec2, resourceIds(resources))
     return { held: resources.filter(({ id }) => shown.includes(id)), failures: [] }
   },
-  tag: tagInEc2,
+  ...taggedInEc2,
 }
 
 /** A gateway is held as long as the VPC has public addresses in use. */
 export const gateways: Kind = {
   ...sources.gateways,
   remove: oneByOne(({ ec2 }, { id }) => deleteGateway(ec2, id)),
-  tag: tagInEc2,
+  ...taggedInEc2,
 }
 
 /** Subnets are held by a load balancer's interfaces for some minutes after its deletion. */
 export const subnets: Kind = {
   ...sources.subnets,
   remove: oneByOne(({ ec2 }, { id }) => deleteSubnet(ec2, id)),
-  tag: tagInEc2,
+  ...taggedInEc2,
   heldByMachines: true,
   holders: ({ ec2 }, { id }) => interfacesBy(ec2, 'subnet-id', id),
 }
@@ -100,14 +100,14 @@ export const subnets: Kind = {
 export const routeTables: Kind = {
   ...sources.routeTables,
   remove: oneByOne(({ ec2 }, { id }) => deleteRouteTable(ec2, id)),
-  tag: tagInEc2,
+  ...taggedInEc2,
 }
 
 /** A VPC is held by everything in it, including other people's resources. */
 export const vpcs: Kind = {
   ...sources.vpcs,
   remove: oneByOne(({ ec2 }, { id }) => deleteVpc(ec2, id)),
-  tag: tagInEc2,
+  ...taggedInEc2,
   heldByMachines: true,
   holders: ({ ec2 }, { id }) => interfacesBy(ec2, 'vpc-id', id),
 }

@@ -1,7 +1,8 @@
 import { dirname, join } from 'node:path'
 import * as z from 'zod'
-import { choice, durationOrNone, list, text } from '../../decisions/values/values.ts'
+import { choice, duration, durationOrNone, list, text } from '../../decisions/values/values.ts'
 import { DRILL_NAMES, NEEDS_PEERS, TAKES_VICTIM } from '../../features/drills/all-drills.ts'
+import { changeLimitInputs } from '../../features/drills/change-limits.ts'
 import {
   trafficFaults,
   trafficInputs,
@@ -101,6 +102,14 @@ export const verifyInputs = {
     .meta({ valueName: 'FILE' })
     .describe('An earlier ha-report.json to compare with.'),
   'junit-path': z.string().optional().describe('Path of an additional JUnit XML report.'),
+}
+
+/** Inputs of `up` for the nodes that it restarts, replaces or removes. */
+export const changeInputs = {
+  'drain-timeout': duration
+    .optional()
+    .describe('How long draining a node may take. Default: 10m before a restart, and 5m before a removal.'),
+  ...changeLimitInputs,
 }
 
 /** When a step that creates and verifies a cluster ends. */

@@ -1,6 +1,6 @@
 import { DEFAULT_GROUP } from '../../settings/values/agent-groups.ts'
 import { names } from '../state/names.ts'
-import { type ClusterNode, type ClusterNodes, nodePrefixOf, type Role } from '../state/nodes.ts'
+import { type ClusterNode, type ClusterNodes, isStaying, nodePrefixOf, type Role } from '../state/nodes.ts'
 import {
   addLoad,
   type CapacityOption,
@@ -68,7 +68,7 @@ export function launchPlan<Pool extends PoolRequest>(
   const agentIndexes = new Set(existing.agents.map(({ index }) => index))
   return pools.map((pool) => {
     const machines = machinesOf(pool.capacity.role, pool.group, existing)
-    const present = machines.filter(({ leaving }) => !leaving)
+    const present = machines.filter(isStaying)
     const load = loadOf(present)
     if (pool.copied) return { pool, load, launches: planCopies(pool, machines) }
     const isServers = pool.capacity.role === 'server'
@@ -86,7 +86,7 @@ const machinesOf = (role: Role, group: string | undefined, { servers, agents }: 
   role === 'server' ? servers : agents.filter((agent) => (agent.group ?? DEFAULT_GROUP) === group)
 
 export const lacksMachines = ({ role, group, count }: MachinePool, existing: ClusterNodes): boolean =>
-  machinesOf(role, group, existing).filter(({ leaving }) => !leaving).length < count
+  machinesOf(role, group, existing).filter(isStaying).length < count
 
 const planCopies = (
   { copied: all = [], group, capacity }: PoolRequest,

@@ -5,7 +5,7 @@ import { type Disk, type ImageDisks, machineDisks } from './disks.ts'
 import type { PlannedLaunch, PoolPlan, PoolRequest } from './launch-plan.ts'
 import { machinePools } from './machine-pools.ts'
 
-/** `create`: it does not exist; `keep`: it exists and stays unchanged; `start`: a stopped machine; `extra`: more than requested, and it stays. */
+/** `create`: it does not exist; `keep`: it exists and stays unchanged; `start`: a stopped machine; `extra`: more than requested. */
 export type MachineChange = 'create' | 'keep' | 'start' | 'extra'
 
 /** The kinds of resources in a plan, as its rows name them. */
@@ -111,7 +111,7 @@ export const named = (
   change: present.includes(name) ? 'keep' : 'create',
 })
 
-/** The existing machines. None is ever replaced or deleted because of changed settings, so the plan shows how they differ. */
+/** The existing machines. The steps of a plan say which of them are replaced or removed. */
 export function existingMachines(
   nodes: readonly ClusterNode[],
   requests: readonly MachineRequest[],
@@ -121,7 +121,7 @@ export function existingMachines(
     const differs =
       !request || request.instanceTypes.includes(node.instanceType)
         ? ''
-        : `; ${request.instanceTypes.join(' or ')} was requested, but existing machines are not changed`
+        : `; ${request.instanceTypes.join(' or ')} was requested`
     return {
       kind: 'instance',
       name: node.name,

@@ -6,7 +6,7 @@ import { balancers } from '../balancer/balancer-permissions.ts'
 import { clusterBucket } from './bucket-permissions.ts'
 import { keys } from './keys.ts'
 import { kubernetesResources } from './kubernetes.ts'
-import { holds, holdTags, sweepTags } from './later-tags.ts'
+import { holds, holdTags, sweepTags, userTagChanges } from './later-tags.ts'
 import { machines } from './machines.ts'
 import { groups, ownNetwork } from './network.ts'
 import { roles } from './node-role.ts'
@@ -38,4 +38,5 @@ export const permissions: readonly Permission[] = [
   ...keys,
   ...clusterBucket,
   ...restrictions,
+  ...userTagChanges,
 ]

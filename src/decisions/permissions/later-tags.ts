@@ -5,6 +5,7 @@ import {
   deploy,
   ec2,
   elbv2,
+  type IamCondition,
   KEEP,
   MARK,
   OURS,
@@ -32,6 +33,24 @@ export const holdTags: readonly Permission[] = [
   ...on(ANY_OF_ELB, deploy, EXPIRY_REASON, [`${elbv2}:AddTags`], KEEP),
   ...on(OWN_ROLE, deploy, EXPIRY_REASON, ['iam:TagRole'], KEEP),
   ...on(OWN_PROFILE, deploy, EXPIRY_REASON, ['iam:TagInstanceProfile'], KEEP),
+]
+
+/** Any keys but those by which we and Kubernetes recognize a cluster's resources. A request without keys would remove all tags in EC2. */
+const OF_THE_USER: IamCondition = {
+  Null: { ...OURS['Null'], 'aws:TagKeys': 'false' },
+  'ForAllValues:StringNotLike': { 'aws:TagKeys': ['rke2-action:*', 'kubernetes.io/cluster/*', 'Name'] },
+}
+
+const retag = (resource: string, ...actions: string[]) =>
+  on(resource, ['tags'], 'change the tags of a running cluster', actions, OF_THE_USER)
+
+export const userTagChanges: readonly Permission[] = [
+  ...retag('ec2:*:*:*/*', 'ec2:CreateTags', 'ec2:DeleteTags'),
+  ...retag(ANY_OF_ELB, `${elbv2}:AddTags`, `${elbv2}:RemoveTags`),
+  ...retag(OWN_ROLE, 'iam:TagRole', 'iam:UntagRole'),
+  ...retag(OWN_PROFILE, 'iam:TagInstanceProfile', 'iam:UntagInstanceProfile'),
+  ...retag(PARAMETER, 'ssm:RemoveTagsFromResource'),
+  ...retag('ssm:*:*:managed-instance/*', 'ssm:AddTagsToResource', 'ssm:RemoveTagsFromResource'),
 ]
 
 const HELD =

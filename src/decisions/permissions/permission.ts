@@ -2,7 +2,7 @@ import { OWN_PATH } from '../state/names.ts'
 import { tagKeys } from '../state/tags.ts'
 
 /**
- * The roles that workflows assume. Each has its own policy. `network`, `backup`, `save`, `images`, `protect` and `restrict` are additions to `deploy`, `bake` to `deploy` and `teardown`, and
+ * The roles that workflows assume. Each has its own policy. `network`, `backup`, `save`, `images`, `protect`, `restrict` and `tags` are additions to `deploy`, `bake` to `deploy` and `teardown`, and
  * `kubernetes`, for one cluster, to `teardown` or `sweep`. `access` is for jobs that use a cluster. `kms` is an addition to each role that reads or writes secrets,
  * or starts machines in an account with its own default key for EBS.
  */
@@ -21,6 +21,7 @@ export const POLICY_ROLES = [
   'images',
   'protect',
   'restrict',
+  'tags',
   'kms',
 ] as const
 export type PolicyRole = (typeof POLICY_ROLES)[number]

@@ -98,6 +98,7 @@ const ON_INSTANCES = ['ssm:SendCommand', 'ssm:StartSession']
 function appliesTo(action: string, resource: string, all: readonly RoleStatement[]): boolean {
   const type = typeOf(resource)
   if (ON_INSTANCES.includes(action)) return /^ssm:(document|managed-instance)$|^ec2:(instance|\*)$/.test(type)
+  if (/^ssm:.*Tags/.test(action) && /^ec2:(instance|\*)$/.test(type)) return true
   if (action.split(':')[0] !== type.split(':')[0]) return false
   const granted = all.filter(({ Action }) => Action.includes(action)).flatMap(({ Resource }) => Resource)
   return (

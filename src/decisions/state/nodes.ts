@@ -47,6 +47,8 @@ export interface ClusterNode {
   /** Availability zone name: eu-west-1a. */
   readonly zone: string
   readonly instanceType: string
+  /** The AMI of an EC2 instance. */
+  readonly imageId?: string
   /** Name of its group of agents. */
   readonly group?: string
   /** The zone that was planned for it, if AWS had no capacity there. */
@@ -69,11 +71,16 @@ export interface ClusterNode {
   readonly underDrill: boolean
   /** It is being removed from the cluster: the removal is running, or was interrupted. */
   readonly leaving?: boolean
+  /** This run launches a machine to take its place. Until that has joined, it is a node like any other. */
+  readonly isBeingReplaced?: boolean
   /** The id of the save that has stopped RKE2 on it: the save is running, or was interrupted. */
   readonly saving?: string
   /** The prefix of its name, if that is not the name of its cluster. */
   readonly prefix?: string
 }
+
+/** Whether a machine counts towards the requested size. */
+export const isStaying = ({ leaving, isBeingReplaced }: ClusterNode): boolean => !leaving && !isBeingReplaced
 
 /** Each list is sorted by index. */
 export interface ClusterNodes {

@@ -6,6 +6,7 @@ import { NEW_CLUSTER, OF_THE_ORIGIN, type RestoreKind, type Setting } from '../.
 export const MOST_BACKUPS = 1000
 const USUAL_BACKUPS = 14
 const DAY = 86_400
+const ENDS_BACKUPS = 'its default would end the backups'
 
 /** A test would leave its backups in the original's bucket. */
 const keepsBackingUp = ({ isIsolated, isTest }: RestoreKind) => !isIsolated && !isTest
@@ -18,6 +19,7 @@ export const backupSettings = {
       'Where to store backups: s3://BUCKET/FOLDER. Each cluster gets a subfolder. The cluster remembers it, until you set `none`.',
     onChange: 'applied',
     unset: 'none',
+    ifOmitted: () => ENDS_BACKUPS,
     brings(destination, { settings, intent }) {
       if (!destination) return { 'backup-every': undefined }
       // `backup` takes one itself, and a schedule that nobody asked for would prune it.
@@ -37,6 +39,7 @@ export const backupSettings = {
       'Backup interval, such as 6h, or 1d for midnight UTC. `none` ends scheduled backups. Requires `backup-to`. Default: `1d`, but `backup` starts no schedule unasked.',
     onChange: 'applied',
     unset: 'its-default',
+    ifOmitted: (seconds, byDefault) => Boolean(seconds) && !byDefault && ENDS_BACKUPS,
     inRestore: keepsBackingUp,
     inCopy: 'backups',
     actions: ['backup'],
@@ -47,6 +50,7 @@ export const backupSettings = {
     description: 'Number of backups to keep in S3. Older ones are deleted once a new backup is verified.',
     onChange: 'applied',
     unset: 'its-default',
+    ifOmitted: (keep, byDefault) => Number(byDefault) < Number(keep) && 'its default would delete backups',
     inRestore: ({ isIsolated, lost }, keep) =>
       // A lower number would delete backups, and the user may have raised it since the snapshot.
       !isIsolated && Number(keep) > Number(lost['backup-keep'] ?? USUAL_BACKUPS),
@@ -59,6 +63,7 @@ export const backupSettings = {
     description:
       'Create the cluster from an etcd snapshot: a file, s3://BUCKET/KEY, or an S3 folder with one cluster’s snapshots, of which the newest is used.',
     onChange: NEW_CLUSTER,
+    ifOmitted: 'stays',
     inRestore: OF_THE_ORIGIN,
     inCopy: 'backups',
     actions: [],
@@ -85,6 +90,7 @@ export const backupSettings = {
     description:
       'Restore without agents, into a VPC with no outbound access. With `false`, workloads start with the original cluster’s credentials. Default: `true`.',
     onChange: { ...NEW_CLUSTER, implied: (stored) => stored['restore-from'] !== undefined },
+    ifOmitted: 'stays',
     inRestore: OF_THE_ORIGIN,
     inCopy: 'backups',
     actions: [],

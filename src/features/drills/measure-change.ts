@@ -4,7 +4,7 @@ import { reportOf } from '../../actions/verify-ha/findings.ts'
 import { publishFiles, type ReportOutput, type ReportPaths } from '../../actions/verify-ha/publish-report.ts'
 import type { Finding, Report } from '../../actions/verify-ha/report/report.ts'
 import type { ResolvedContext } from '../../context/context.ts'
-import type { Phases } from '../../context/phase.ts'
+import { type Phases, runPhases } from '../../context/phase.ts'
 import type { ClusterNode } from '../../decisions/state/nodes.ts'
 import { compareVersions } from '../../decisions/values/compare-versions.ts'
 import type { Change } from '../../operations/operation.ts'
@@ -28,8 +28,9 @@ interface Versions {
   readonly restarts: number
 }
 
-interface MeasuredChange {
-  readonly name: 'upgrade' | 'scale'
+export interface MeasuredChange {
+  /** The name of its finding, such as `upgrade`. */
+  readonly name: string
   readonly phases: Phases
   /** A healthy server that stays. */
   readonly writer: ClusterNode
@@ -42,10 +43,12 @@ interface MeasuredChange {
   readonly paths: ReportPaths
 }
 
-export const measuredChange = (change: MeasuredChange): Change => ({
-  ...change,
-  measure: (context, io, work) => measureChange(context, change, io, work),
-})
+export const measuredChange = (change: MeasuredChange) =>
+  ({
+    ...change,
+    run: (context, io) =>
+      measureChange(context, change, io, (measured) => runPhases(change.phases, measured)),
+  }) satisfies Change
 
 /**
  * Measures what users of the API and of the application notice while `work` changes the cluster. No other run starts a drill meanwhile.
@@ -118,7 +121,9 @@ function upgradeOf(
 ): NonNullable<Report['upgrade']> {
   const [from = to] = running.map(({ version }) => version).toSorted(compareVersions)
   const back = new Set(untilStop?.flatMap(({ state, nodes }) => (state === 'joined' ? nodes : [])))
-  return { from, to, nodes: running.length, done: running.length - (untilStop ? restarts - back.size : 0) }
+  // New settings may concern only the servers, whereas every node gets a version.
+  const nodes = from === to ? restarts : running.length
+  return { from, to, nodes, done: nodes - (untilStop ? restarts - back.size : 0) }
 }
 
 /** A log that also passes each event to `listen`, in all its scopes. */

@@ -10,7 +10,7 @@ import { describeStalePruning } from '../../decisions/state/applied.ts'
 import { viewOf, withHold } from '../../decisions/state/cluster-view.ts'
 import { describeUnreadable } from '../../decisions/state/expiry.ts'
 import { guessTopology } from '../../decisions/state/guess-topology.ts'
-import { clusterNodes } from '../../decisions/state/nodes.ts'
+import { type ClusterNodes, clusterNodes, wantedOf } from '../../decisions/state/nodes.ts'
 import { latestTime, timeTag } from '../../decisions/state/tags.ts'
 import { compareVersions } from '../../decisions/values/compare-versions.ts'
 import { findOrigin } from '../../platform/aws/cluster-origin.ts'
@@ -24,7 +24,9 @@ import { ignoreSkipped } from '../../platform/aws/skip-outages.ts'
 import { findBalancer } from '../../platform/machines/find-machines.ts'
 import { batches } from '../../runtime/batches.ts'
 import { step } from '../../runtime/next-step.ts'
-import { parseSettings } from '../../settings/stored/kept-settings.ts'
+import { type KnownSettings, parseSettings } from '../../settings/stored/kept-settings.ts'
+import { findPendingSettings } from '../../settings/stored/pending-settings.ts'
+import { specOf } from '../../settings/table/spec.ts'
 import { ownMachines } from '../own-machines/own-machines.ts'
 import type { Spent } from '../plan/cost-so-far.ts'
 import { costSoFar } from '../plan/estimate-cost.ts'
@@ -42,6 +44,10 @@ export interface ListedCluster {
   readonly agents: number
   /** How many of its machines are not running. */
   readonly notRunning: number
+  /** How many of the requested machines don't exist. */
+  readonly missing: number
+  /** The names of the settings that it doesn't have yet. */
+  readonly pending: readonly string[]
   /** The newest of `rke2Versions`; empty if it has no servers. */
   readonly rke2Version: string
   /** The versions on all nodes, the oldest first. There are several while an upgrade is not finished. */
@@ -115,6 +121,8 @@ async function describe(context: Region, cluster: SurveyedCluster): Promise<List
     servers: servers.length,
     agents: agents.length,
     notRunning: nodes.filter(({ state }) => state !== 'running').length,
+    missing: countMissing(stored, { servers, agents }),
+    pending: settings ? findPendingSettings(settings, { servers, agents }) : [],
     rke2Version: versions.at(-1) ?? '',
     rke2Versions: versions,
     createdAt,
@@ -123,6 +131,13 @@ async function describe(context: Region, cluster: SurveyedCluster): Promise<List
     run,
     repository,
   }
+}
+
+/** A role that may not read the settings sees the size in the machines' tags. */
+function countMissing(stored: KnownSettings, nodes: ClusterNodes): number {
+  const wanted = 'servers' in stored ? specOf(stored) : wantedOf(nodes)
+  const missing = (role: 'servers' | 'agents') => Math.max(0, (wanted?.[role] ?? 0) - nodes[role].length)
+  return missing('servers') + missing('agents')
 }
 
 /** "Expired" would otherwise promise a sweep that is refused. */

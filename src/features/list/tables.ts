@@ -3,6 +3,7 @@ import type { Doubtful } from '../../decisions/state/doubt.ts'
 import { NEVER, UNLIMITED } from '../../decisions/state/expiry.ts'
 import { timeTag } from '../../decisions/state/tags.ts'
 import { runUrl } from '../../platform/github/run-url.ts'
+import { compact } from '../../runtime/compact.ts'
 import { plain, table } from '../../runtime/markdown-table.ts'
 import { pluralize } from '../../runtime/pluralize.ts'
 import type { ListedBackup } from '../backups/list-backups.ts'
@@ -93,9 +94,14 @@ const cellsOf = (cluster: ListedCluster, now: number) => ({
   'created by': runUrl(cluster),
 })
 
-function statusOf({ servers, agents, notRunning }: ListedCluster): string {
+function statusOf({ servers, agents, notRunning, missing, pending }: ListedCluster): string {
   if (!servers && !agents) return 'no machines'
-  return notRunning ? `${pluralize(notRunning, 'machine')} down` : 'running'
+  const faults = compact([
+    missing && `${pluralize(missing, 'machine')} missing`,
+    notRunning && `${pluralize(notRunning, 'machine')} down`,
+    pending.length && `pending: ${pending.join(', ')}`,
+  ])
+  return faults.join('; ') || 'running'
 }
 
 function endOf(endsAt: number, now: number): string {

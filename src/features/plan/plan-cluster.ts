@@ -1,5 +1,4 @@
 import { chooseMachines } from '../../actions/provision-nodes/choose-machines.ts'
-import { findVersionConflict } from '../../actions/provision-nodes/choose-version.ts'
 import { findConflictingResources, forChecks } from '../../actions/provision-nodes/conflicting-resources.ts'
 import { planBudget } from '../../actions/provision-nodes/plan-budget.ts'
 import { planPermissions, type TriedCall } from '../../actions/provision-nodes/plan-permissions.ts'
@@ -55,8 +54,10 @@ export interface ClusterPlan {
   readonly strangers: readonly string[]
   /** What the stack does not allow a pull request, a sentence each. */
   readonly overBudget: readonly string[]
-  /** Why `up` would refuse `rke2-version`. */
-  readonly versionConflict?: string
+  /** What `up` would do to the machines that exist, a sentence each. */
+  readonly steps?: readonly string[]
+  /** Why it would refuse that. */
+  readonly refusal?: string
 }
 
 /**
@@ -77,12 +78,11 @@ export async function planCluster(context: ResolvedContext): Promise<ClusterPlan
   const { launches, network } = choice
   const nodes = allNodes(choice.existing)
   const resources = [...others, ...existingMachines(nodes, machineRequests(spec)), ...newMachines(launches)]
-  const [simulated, quotas, calls, refusals, conflict] = await Promise.all([
+  const [simulated, quotas, calls, refusals] = await Promise.all([
     simulateRights(context),
     planQuotas(context, { ...choice, rules, created: missingResources({ ...choice, spec }, resources) }),
     planPermissions(context, choice, resources),
     planBudget(context, choice),
-    findVersionConflict(context),
   ])
   // Ranges that don't fit into a security group are a fault of the settings, like a subnet that is too small.
   const tooManyRules = exceededQuotas(quotas).filter(({ code }) => code === QUOTAS.rules.code)
@@ -115,6 +115,5 @@ export async function planCluster(context: ResolvedContext): Promise<ClusterPlan
     calls,
     strangers,
     overBudget: refusals.map(({ message, hint }) => `${message} → ${hint}`),
-    ...(conflict && { versionConflict: conflict.message }),
   }
 }

@@ -41,7 +41,10 @@ export function headlineOf(plan: ClusterPlan): string {
   if (!exists) return `this would create the new cluster ${cluster}`
   const cilium = plan.ciliumChanges.join(', ')
   const changes = cilium && `, and would change Cilium on all nodes: ${cilium}`
-  return `this would add ${describeAdded(resources) || 'nothing'} to ${cluster}${changes}`
+  const steps = plan.steps?.length
+    ? `, and would change what exists in ${pluralize(plan.steps.length, 'step')}`
+    : ''
+  return `this would add ${describeAdded(resources) || 'nothing'} to ${cluster}${changes}${steps}`
 }
 
 /** `3 machines and 1 other resource`; empty if nothing is created. */
@@ -195,12 +198,12 @@ const describeCall = ({ allowed }: TriedCall) =>
 
 /** What would make a run fail, as far as it could be checked: one sentence for each problem. */
 export function obstaclesOf(
-  plan: Pick<ClusterPlan, 'quotas' | 'calls' | 'rights' | 'strangers' | 'overBudget' | 'versionConflict'>,
+  plan: Pick<ClusterPlan, 'quotas' | 'calls' | 'rights' | 'strangers' | 'overBudget' | 'refusal'>,
 ): string[] {
-  const { quotas, calls, rights, strangers, overBudget, versionConflict } = plan
+  const { quotas, calls, rights, strangers, overBudget, refusal } = plan
   const denied = 'denied' in rights ? rights.denied : []
   return [
-    ...(versionConflict ? [`${versionConflict}, so only upgrade accepts these settings`] : []),
+    ...(refusal ? [refusal] : []),
     ...strangers,
     ...overBudget,
     ...denied.map(

@@ -1,18 +1,19 @@
 import { join } from 'node:path'
 import { statesOf } from '../../actions/join-servers/join-servers.ts'
-import type { Context, OpenedContext, ResolvedContext } from '../../context/context.ts'
+import type { Context, ResolvedContext } from '../../context/context.ts'
 import { openContext } from '../../context/open-context.ts'
 import { joinPlan } from '../../decisions/machines/join-plan.ts'
 import type { ClusterNode } from '../../decisions/state/nodes.ts'
-import { numbered, type Plan, planOperation } from '../../operations/operation.ts'
+import { numbered, planOperation } from '../../operations/operation.ts'
 import type { CostOutput } from '../../operations/outputs.ts'
-import { previewPlanner } from '../../operations/plan-start.ts'
+import { changesExisting, startPlanner, type UpPlan } from '../../operations/plan-start.ts'
 import { findUnregistered } from '../../phases/nodes/await-agents.ts'
 import { findLostMembers } from '../../phases/nodes/lost-machines.ts'
 import { answersOf } from '../../platform/nodes/node-failure.ts'
 import { runningNodes } from '../../platform/nodes/running-nodes.ts'
+import { compact } from '../../runtime/compact.ts'
 import type { ActionIo } from '../../runtime/define-action.ts'
-import { firstLineOf, messageOf, UserError } from '../../runtime/errors.ts'
+import { firstLineOf, hintOf, messageOf, UserError } from '../../runtime/errors.ts'
 import { OUTCOME } from '../../runtime/events.ts'
 import type { Parsed } from '../../runtime/inputs.ts'
 import { silentLog } from '../../runtime/log.ts'
@@ -21,10 +22,7 @@ import { formatNames } from '../../runtime/name-ranges.ts'
 import { writeTextFile } from '../../runtime/write-fault.ts'
 import { readRequest } from '../../settings/read-request.ts'
 import { describeUnapplied } from '../../settings/resolve/desired-settings.ts'
-import type { Requested } from '../../settings/resolve/request.ts'
-import { inputsFor } from '../../settings/table/inputs.ts'
-import { scalePlanner } from '../scale/scale.ts'
-import { upgradePlanner } from '../upgrade/upgrade.ts'
+import { previewChanges } from '../changes/apply-changes.ts'
 import { planCluster } from './plan-cluster.ts'
 import { headlineOf, obstaclesOf, planMarkdown } from './plan-markdown.ts'
 import { reportCost } from './report-cost.ts'
@@ -37,15 +35,19 @@ export async function runPlan(
   const log = io.log.scoped('plan')
   const { spec, requested } = readRequest(inputs.given, io.log)
   const opened = openContext(spec, { ...io, log })
-  const { context } = await planOperation(previewPlanner, opened, { options: {}, requested })
-  const planned = await planCluster(context)
-  const commands = await planSteps({ ...opened, log: silentLog }, context, requested)
+  const { context, plan } = await planOperation(startPlanner, opened, { options: {}, requested })
+  const { refusal, ...work } = await planSteps({ ...context, log: silentLog }, plan)
+  const planned = { ...(await planCluster(context)), steps: work.steps, ...(refusal && { refusal }) }
+  const commands = work.steps.length || work.fault ? [{ command: 'up', ...work }] : []
   const { unapplied, expiresAt, formerExpiry } = context.changes
   const movesEnd = expiresAt !== undefined && expiresAt !== formerExpiry && planned.exists
   const path = join(io.tempDirectory, `plan-${planned.cluster}.json`)
   await writeTextFile(path, `${JSON.stringify({ ...planned, unapplied, movesEnd, commands }, null, 2)}\n`)
   io.output('plan-path', path)
-  io.output('changes', String(planned.resources.filter(({ change }) => change === 'create').length))
+  io.output(
+    'changes',
+    String(planned.resources.filter(({ change }) => change === 'create').length + work.steps.length),
+  )
   io.output('obstacles', JSON.stringify(obstaclesOf(planned)))
   await io.summary(planMarkdown(planned))
   if (unapplied.length) await io.summary(plain(describeUnapplied(spec.clusterName, unapplied)))
@@ -64,52 +66,45 @@ export async function runPlan(
   log.info(headlineOf(planned), OUTCOME)
 }
 
-/** What one command would do to a running cluster. */
+/** What `up` would do to the machines that exist. */
 interface PlannedSteps {
-  readonly command: 'up' | 'scale' | 'upgrade'
   readonly steps: readonly string[]
-  /** Why the command would refuse, or why its steps are unknown: a role that only plans may not run commands on nodes. */
+  readonly notes: readonly string[]
+  /** Why some steps are unknown: a role that only plans may not run commands on nodes. */
   readonly fault?: string
 }
 
-/** The steps of each command that has something to do for these settings. @param context the context of `up` */
+const oneLine = (error: unknown) => messageOf(error).replace(/\s+/g, ' ') || firstLineOf(error)
+
+/** @returns also why `up` would refuse the change */
 async function planSteps(
-  opened: OpenedContext,
   context: ResolvedContext,
-  { chosen }: Requested,
-): Promise<PlannedSteps[]> {
-  if (!(await context.nodes()).servers.length) return []
-  const version = context.spec.rke2Version
-  const stepsOf = async (name: 'scale' | 'upgrade') => {
-    const planner = name === 'scale' ? scalePlanner : upgradePlanner
-    const names = Object.keys(inputsFor('on-cluster', name))
-    const requested = {
-      names,
-      chosen: Object.fromEntries(Object.entries(chosen).filter(([key]) => names.includes(key))),
-    }
-    const options = { 'rke2-version': version, restart: false }
-    return (await planOperation<typeof options, Plan>(planner, opened, { options, requested })).plan.steps
-  }
-  const attempt = async (command: PlannedSteps['command']): Promise<PlannedSteps> => {
-    try {
-      return {
-        command,
-        steps: await (command === 'up' ? planRepairs({ ...context, log: silentLog }) : stepsOf(command)),
-      }
-    } catch (error) {
-      return { command, steps: [], fault: messageOf(error).replace(/\s+/g, ' ') || firstLineOf(error) }
-    }
-  }
-  const commands: PlannedSteps['command'][] = ['up']
-  if (['servers', 'agents', 'node-groups'].some((name) => name in chosen)) commands.push('scale')
-  if (version || context.changes.pending.length) commands.push('upgrade')
-  const all = await Promise.all(commands.map(attempt))
+  start: UpPlan,
+): Promise<PlannedSteps & { refusal?: string }> {
+  if (!(await context.nodes()).servers.length) return { steps: [], notes: [] }
+  const none = { steps: [], notes: [] }
+  const [repairs, changes] = await Promise.allSettled([
+    planRepairs(context),
+    // The notes name what needs confirmation.
+    changesExisting(context, start) ? previewChanges(context, { confirm: context.spec.clusterName }) : none,
+  ])
   context.signal.throwIfAborted()
-  return all.filter(({ steps, fault }) => steps.length || fault)
+  const { steps, notes } = changes.status === 'fulfilled' ? changes.value : none
+  const isRefused =
+    changes.status === 'rejected' &&
+    (repairs.status === 'fulfilled' || oneLine(changes.reason) !== oneLine(repairs.reason))
+  return {
+    steps: [...(repairs.status === 'fulfilled' ? repairs.value : []), ...steps],
+    notes,
+    ...(repairs.status === 'rejected' && { fault: oneLine(repairs.reason) }),
+    ...(isRefused && { refusal: compact([oneLine(changes.reason), hintOf(changes.reason)]).join(' → ') }),
+  }
 }
 
-const describePlanned = ({ command, steps, fault }: PlannedSteps): string[] =>
-  fault ? [`No plan for ${command}: ${fault}`] : [`Plan for ${command}:`, ...numbered(steps)]
+const describePlanned = ({ steps, notes, fault }: PlannedSteps): string[] => [
+  ...(fault ? [`No plan for repairs: ${fault}`] : []),
+  ...(steps.length ? ['Plan for up:', ...notes, ...numbered(steps)] : []),
+]
 
 /**
  * What `up` would repair on the machines that exist, as text. Changes nothing.

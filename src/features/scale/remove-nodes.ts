@@ -1,5 +1,5 @@
 import type { Context, ResolvedContext } from '../../context/context.ts'
-import { permitRemoval, reasonToRemove } from '../../context/destroy.ts'
+import { reasonToRemove, settingsToReplaceFor } from '../../context/destroy.ts'
 import type { Phase } from '../../context/phase.ts'
 import { machineRequests } from '../../decisions/machines/plan.ts'
 import {
@@ -16,7 +16,6 @@ import { isUp, probeServers } from '../../phases/nodes/await-nodes.ts'
 import { deleteOrphanedNodes } from '../../phases/nodes/lost-machines.ts'
 import { sourceOf } from '../../platform/machines/find-machines.ts'
 import { answersOf } from '../../platform/nodes/node-failure.ts'
-import { allOf } from '../../runtime/all-of.ts'
 import { UserError } from '../../runtime/errors.ts'
 import { progressOf } from '../../runtime/events.ts'
 import { formatNames } from '../../runtime/name-ranges.ts'
@@ -34,8 +33,8 @@ import { removeNode } from './remove-node.ts'
 import { launchedFor, removalFaults, type ScalePlan, type ServerHealth, scalePlan } from './scale-plan.ts'
 import { assertConfirmed, type RemovalTerms } from './vacate-node.ts'
 
-/** The drain timeout of `up`, which has no setting for it. */
-const DRAIN_SECONDS = 300
+/** The default of `drain-timeout` for a node that leaves. */
+export const DRAIN_SECONDS = 300
 
 export interface CheckedPlan extends ScalePlan {
   /** Machines of an earlier run that may not have joined yet. */
@@ -67,6 +66,9 @@ export async function planScale(context: ResolvedContext): Promise<CheckedPlan> 
   const facts = {
     sick: health.filter(({ healthy }) => !healthy).map(({ node }) => node.name),
     leader,
+    outdated: nodeNamesOf(
+      allNodes(nodes).filter(({ instanceId }) => context.changes.outdated.has(instanceId)),
+    ),
     endpoint: balancer ? undefined : nodes.servers[0]?.name,
   }
   const planWith = (placement: Placement) => {
@@ -77,16 +79,9 @@ export async function planScale(context: ResolvedContext): Promise<CheckedPlan> 
   const bySize = planWith(UNKNOWN_PLACEMENT)
   const asked = health.find(({ healthy }) => healthy)?.node
   const plan = bySize.remove.length && asked ? planWith(await readPlacement(context, asked)) : bySize
-  await allOf(plan.remove.slice(-1).map((node) => permitRemoval(context, node)))
   const readyServer = health.find(({ node, healthy }) => healthy && !plan.remove.includes(node))?.node
-  const [first] = plan.remove
-  if (!first) return { ...plan, readyServer, joining, faults: [], risks: [] }
-  const obstacles = (await lifecycleOf(first).removalObstacles?.(context, plan.remove)) ?? []
-  if (obstacles.length)
-    throw new UserError(obstacles.join('\n'), {
-      code: 'removal-blocked',
-      hint: `Then run ${thisStep()} again.`,
-    })
+  if (!plan.remove.length) return { ...plan, readyServer, joining, faults: [], risks: [] }
+  await assertTerminable(context, plan.remove)
   const faults = [
     ...removalFaults(health, firstServer(plan.remove)),
     ...plan.remove.flatMap((node) => lifecycleOf(node).removalFault?.(node) ?? []),
@@ -100,14 +95,26 @@ export async function planScale(context: ResolvedContext): Promise<CheckedPlan> 
   }
 }
 
+/** @throws UserError with what AWS would refuse only after these machines were drained */
+export async function assertTerminable(context: Context, nodes: readonly ClusterNode[]): Promise<void> {
+  const obstacles = (nodes[0] && (await lifecycleOf(nodes[0]).removalObstacles?.(context, nodes))) ?? []
+  if (obstacles.length)
+    throw new UserError(obstacles.join('\n'), {
+      code: 'removal-blocked',
+      hint: `Then run ${thisStep()} again.`,
+    })
+}
+
 /** An agent would leave only because the run doesn't mention its group. */
 const omissionRisks = (
-  { changes }: ResolvedContext,
+  context: ResolvedContext,
   remove: readonly ClusterNode[],
   { agents }: ClusterNodes,
 ): Risk[] =>
-  omittedGroups(changes.chosen, agents).flatMap((group) => {
-    const leaving = remove.filter((node) => group.members.includes(node))
+  omittedGroups(context.changes.chosen, agents).flatMap((group) => {
+    const leaving = remove.filter(
+      (node) => group.members.includes(node) && !settingsToReplaceFor(context, node).length,
+    )
     if (!leaving.length) return []
     return {
       subject: `group ${group.name}`,
@@ -136,7 +143,10 @@ export function assertRoomForPods(context: ResolvedContext, { agents }: ClusterN
   if (spec.agents || !Array.isArray(taints) || !blocksPods(taints)) return
   throw new UserError(
     `agents: 0 leaves no node for pods, because the servers have the taint ${taints.join(', ')}`,
-    { code: 'no-node-for-pods', hint: 'Keep at least 1 agent.' },
+    {
+      code: 'no-node-for-pods',
+      hint: `Keep at least 1 agent, or first run ${step('cluster', { 'server-taints': 'none' })}.`,
+    },
   )
 }
 
@@ -209,7 +219,8 @@ async function storeSize(context: ResolvedContext, removals: readonly ClusterNod
   if (changed[0]) await sourceOf(changed[0]).tag(context.aws, idsOf(changed), tags)
 }
 
-async function removeAll(
+/** Removes these machines, one after another. */
+export async function removeAll(
   context: ResolvedContext,
   removals: readonly ClusterNode[],
   terms: RemovalTerms,

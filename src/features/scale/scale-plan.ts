@@ -23,6 +23,8 @@ interface ScaleFacts {
   readonly sick: readonly string[]
   /** Name of the server that leads etcd: each change of the leader interrupts writes. */
   readonly leader: string | undefined
+  /** Names of the machines that lack a setting. */
+  readonly outdated: readonly string[]
   /** Name of the server whose address is in the kubeconfig, as there is no load balancer. */
   readonly endpoint: string | undefined
 }
@@ -77,13 +79,18 @@ function surplusOf(present: readonly ClusterNode[], count: number, facts: ScaleF
 }
 
 /** The higher, the later a machine leaves. Each reason to keep it outweighs all that follow. */
-function worthOf({ name, state }: ClusterNode, { placement, sick, leader, endpoint }: ScaleFacts): number {
+function worthOf(
+  { name, state }: ClusterNode,
+  { placement, sick, leader, outdated, endpoint }: ScaleFacts,
+): number {
+  const isCurrent = !outdated.includes(name)
   const node = placement.nodes.find((one) => one.name === name)
   const reasons = [
     state === 'running' && !sick.includes(name),
-    name === endpoint,
+    name === endpoint && isCurrent,
     node?.ready,
     !node?.cordoned,
+    isCurrent,
     volumesOn(placement, name).length > 0,
     findObstacles(placement, [name]).some(isRisky),
     name === leader,

@@ -1,33 +1,30 @@
 import { join } from 'node:path'
 import { installCilium } from '../../actions/install-cilium/install-cilium.ts'
 import type { ReportPaths } from '../../actions/verify-ha/publish-report.ts'
-import type { Context, ResolvedContext } from '../../context/context.ts'
+import type { ResolvedContext } from '../../context/context.ts'
 import { runPhases } from '../../context/phase.ts'
-import { awaitWithinTimeout } from '../../context/retry-until-visible.ts'
-import { allNodes, type ClusterNode } from '../../decisions/state/nodes.ts'
+import type { ClusterNode } from '../../decisions/state/nodes.ts'
 import type { Operation, Plan, Planner } from '../../operations/operation.ts'
 import { clusterPhases } from '../../operations/run-start.ts'
 import { readSurvivingNodes } from '../../phases/known-clusters.ts'
 import { confirmProtection } from '../../phases/lifetime/ensure-protection.ts'
 import { lifecycleFor } from '../../phases/machine-lifecycle.ts'
-import { findReadyServer } from '../../phases/nodes/ready-server.ts'
-import { sourceFor, sourceOf } from '../../platform/machines/find-machines.ts'
-import { throwAll, UserError } from '../../runtime/errors.ts'
+import { sourceFor } from '../../platform/machines/find-machines.ts'
+import { throwAll } from '../../runtime/errors.ts'
 import type { Parsed } from '../../runtime/inputs.ts'
 import { firstLines, formatNames } from '../../runtime/name-ranges.ts'
-import { settingOf, step, thisStep } from '../../runtime/next-step.ts'
+import { settingOf } from '../../runtime/next-step.ts'
 import { pluralize } from '../../runtime/pluralize.ts'
 import { assertLaunchable } from '../../settings/unknown-settings.ts'
 import { passOnImages } from '../container-images/load-images.ts'
-import { volumeName, volumesOn } from '../drain/local-volumes.ts'
-import { isStarting, isUnmanaged, nodeNamed, type Placement } from '../drain/placement.ts'
-import { probePlacement } from '../drain/read-placement.ts'
 import { measuredChange } from '../drills/measure-change.ts'
 import type { TrafficInputs } from '../drills/traffic-inputs.ts'
+import { awaitNewNodes } from './await-new-nodes.ts'
+import { describeRemoval } from './describe-removal.ts'
 import { guardPaths } from './guard-paths.ts'
 import { assertRemovable, type CheckedPlan, planScale, removeNodes } from './remove-nodes.ts'
 import { withExistingMachines } from './scale-plan.ts'
-import { listRisks } from './vacate-node.ts'
+import { unconfirmed } from './vacate-node.ts'
 
 type ScaleInputs = Parsed<
   TrafficInputs & ReportPaths & { 'drain-timeout': number; confirm?: string | undefined }
@@ -64,7 +61,8 @@ export const scalePlanner: Planner<unknown, Plan & CheckedPlan> = {
 export const scale: Operation<ScaleInputs, Plan & CheckedPlan> = {
   ...scalePlanner,
   work(plan, inputs, { log, tempDirectory }) {
-    if (plan.risks.length && !inputs.confirm) throw unconfirmed(plan, String(inputs.given['cluster-name']))
+    if (plan.risks.length && !inputs.confirm)
+      throw unconfirmed('scaling to this size', plan.risks, String(inputs.given['cluster-name']))
     const phases = [(context: ResolvedContext) => scaleCluster(context, plan, inputs['drain-timeout'])]
     if (plan.steps.length && !plan.readyServer)
       log.warning('no server is healthy, so the impact on users is not measured')
@@ -87,12 +85,6 @@ export const scale: Operation<ScaleInputs, Plan & CheckedPlan> = {
   },
 }
 
-const unconfirmed = ({ risks }: CheckedPlan, cluster: string) =>
-  new UserError(`nothing was changed: scaling to this size requires confirmation:\n  ${listRisks(risks)}`, {
-    code: 'confirmation-required',
-    hint: `${[...new Set(risks.map(({ remedy }) => remedy))].join(' ')} To continue anyway, run ${thisStep()} again with ${settingOf('confirm', cluster)}.`,
-  })
-
 /**
  * Gives the cluster the requested size: missing machines join first, then others leave. Run again after an interruption, it goes on.
  * @param plan whose risks the user has confirmed
@@ -112,29 +104,17 @@ export async function scaleCluster(
       spec: withExistingMachines(context.spec, await context.nodes()),
     })
   else assertRemovable(context, plan.faults)
-  if (grows && plan.remove.length) await awaitNewNodes(context, plan)
+  if (grows && plan.remove.length) await awaitNewNodes(context, isAddedBy(plan))
   await runPhases([removeNodes({ drainSeconds, confirmed: plan.risks })], context)
   if (!grows && context.changes.cilium.length) await runPhases([installCilium], context)
 }
 
-/** An agent that has joined takes pods only when Cilium runs there. */
-async function awaitNewNodes(context: Context, { placement, remove, joining }: CheckedPlan): Promise<void> {
-  const machines = await context.nodes()
-  const isAmong = (some: readonly { name: string }[], name: string) => some.some((one) => one.name === name)
-  const added = allNodes(machines)
-    .map(({ name }) => name)
-    .filter((name) => !isAmong(remove, name) && (isAmong(joining, name) || !isAmong(placement.nodes, name)))
-  const readyServer = await findReadyServer(context, machines.servers)
-  await awaitWithinTimeout(context, {
-    what: 'the new nodes to accept pods',
-    next: `Run ${step('verify-ha')} to find out why, then run ${thisStep()} again.`,
-    probe: async (_, own) => {
-      const read = await probePlacement(own, readyServer, false)
-      const starting = 'done' in read ? added.filter((name) => isStarting(nodeNamed(read.done, name))) : []
-      return starting.length ? { notYet: formatNames(starting) } : read
-    },
-  })
-}
+const isAddedBy =
+  ({ placement, remove, joining }: CheckedPlan) =>
+  ({ name }: ClusterNode): boolean => {
+    const isAmong = (some: readonly { name: string }[]) => some.some((one) => one.name === name)
+    return !isAmong(remove) && (isAmong(joining) || !isAmong(placement.nodes))
+  }
 
 const isGrowing = ({ add, joining }: CheckedPlan): boolean => add.servers + add.agents + joining.length > 0
 
@@ -149,30 +129,6 @@ export function describeScale({ add, joining, remove, placement }: CheckedPlan, 
     ...(joining.length
       ? [`finish joining ${formatNames(joining.map(({ name }) => name))}, if necessary`]
       : []),
-    ...remove.map(
-      (node) =>
-        `remove ${node.name} (${[node.instanceId, node.zone].filter(Boolean).join(', ')}): ${stepsOf(node, placement)}${lossesOf(node, placement)}`,
-    ),
+    ...remove.map((node) => describeRemoval(node, placement)),
   ]
-}
-
-const stepsOf = ({ name, role, state, instanceId }: ClusterNode, { nodes }: Placement): string =>
-  [
-    ...(state === 'running'
-      ? [nodes.some((one) => one.name === name && !one.ready) ? 'cordon it (it is not Ready)' : 'drain it']
-      : []),
-    ...(role === 'server' ? ['remove it from etcd'] : []),
-    sourceOf({ instanceId }).wording.remove,
-    'unregister it',
-  ].join(', ')
-
-function lossesOf({ name }: ClusterNode, placement: Placement): string {
-  const volumes = volumesOn(placement, name).map(volumeName)
-  const pods = placement.pods
-    .filter((pod) => pod.node === name && isUnmanaged(pod))
-    .map(({ workload }) => workload)
-  return [
-    volumes.length ? `. This deletes the data of ${volumes.join(', ')}` : '',
-    pods.length ? `. No controller will recreate these pods: ${pods.join(', ')}` : '',
-  ].join('')
 }

@@ -2,7 +2,7 @@ import type { Context } from '../../context/context.ts'
 import type { ClusterNode } from '../../decisions/state/nodes.ts'
 import { UserError } from '../../runtime/errors.ts'
 import { firstLines } from '../../runtime/name-ranges.ts'
-import { thisStep } from '../../runtime/next-step.ts'
+import { settingOf, thisStep } from '../../runtime/next-step.ts'
 import { shellWord } from '../../runtime/quote.ts'
 import { drainNode } from '../drain/drain-node.ts'
 import { volumeName, volumesOn } from '../drain/local-volumes.ts'
@@ -17,8 +17,19 @@ export interface RemovalTerms {
   readonly confirmed: readonly Risk[]
 }
 
-export const listRisks = (risks: readonly Risk[]): string =>
-  firstLines(risks.map(({ text }) => text)).join('\n  ')
+const listRisks = (risks: readonly Risk[]): string => firstLines(risks.map(({ text }) => text)).join('\n  ')
+
+/** The refusal of a run without `confirm`. @param change what has these risks */
+export const unconfirmed = (
+  change: string,
+  risks: readonly Risk[],
+  cluster: string,
+  outcome = 'nothing was changed',
+): UserError =>
+  new UserError(`${outcome}: ${change} requires confirmation:\n  ${listRisks(risks)}`, {
+    code: 'confirmation-required',
+    hint: `${[...new Set(risks.map(({ remedy }) => remedy))].join(' ')} To continue anyway, run ${thisStep()} again with ${settingOf('confirm', cluster)}.`,
+  })
 
 /** @throws UserError if there is a risk that the plan did not name */
 export function assertConfirmed(risks: readonly Risk[], { confirmed }: RemovalTerms): void {

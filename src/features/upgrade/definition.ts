@@ -3,7 +3,7 @@ import { verifyInputs } from '../../actions/verify-ha/verify-inputs.ts'
 import { duration, flag } from '../../decisions/values/values.ts'
 import { RESUME } from '../../entry/cli/cancel.ts'
 import { defineOperation, endJob, runInFrame } from '../../entry/define-operation.ts'
-import { dryRunInput, inputsOf } from '../../entry/inputs-of.ts'
+import { confirmInput, dryRunInput, inputsOf } from '../../entry/inputs-of.ts'
 import { clusterOutputs, reportOutputs } from '../../entry/outputs.ts'
 import { inputs, inputsFor } from '../../settings/table/inputs.ts'
 import { changeLimitInputs } from '../drills/change-limits.ts'
@@ -33,6 +33,14 @@ export const upgrade = defineOperation({
         .describe(
           'Restart RKE2 one node at a time, even if there is nothing to upgrade. This renews certificates that expire within 120 days.',
         ),
+      'replace-outdated': flag
+        .prefault('false')
+        .describe(
+          'Replace the machines whose image is out of date, one at a time and each new one first. This is how EC2 machines get a patched operating system.',
+        ),
+      confirm: confirmInput.describe(
+        'The cluster’s name, to confirm replacing the only server, a node with local volumes, or one whose pods can’t move.',
+      ),
       'drain-timeout': duration
         .optional()
         .describe(

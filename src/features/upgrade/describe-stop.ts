@@ -74,7 +74,7 @@ export const rolledBackAt = (names: readonly string[], stop: Stop, isPending: bo
   return new UserError(message, {
     code: 'settings-rolled-back',
     hint: isPending
-      ? `Other nodes have the new settings. Run ${step('upgrade')} with corrected values, or with the previous values.`
+      ? `Other nodes may have the new settings, which stay stored. Run ${thisStep()} with corrected values, or with the previous values.`
       : `No node has the new settings, and they are not stored. Correct them, and run ${thisStep()} again.`,
   })
 }
@@ -98,7 +98,7 @@ export function stoppedBefore(report: Report, checks: readonly Check[]): UserErr
     ? ` To upgrade without the checks that start pods, run ${thisStep()} again with ${settingOf('profile', 'quick')}.`
     : ''
   const repair = isRepairable(report, checks)
-    ? ` If the new version is meant to repair this, add ${settingOf('restart', true)}.`
+    ? ` If the new version is meant to repair this, run ${step('upgrade', { restart: true })} with that version.`
     : ''
   return new UserError(`${headlineOf(report)}. Nothing was upgraded.`, {
     code: 'unhealthy-before-upgrade',

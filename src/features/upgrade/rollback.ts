@@ -9,7 +9,13 @@ import { backUpSettings, rollBackSettings } from './upgrade-scripts.ts'
 /** Nodes did not start with new settings, and run with their former ones again. `cause` is the failure. */
 export class RolledBackError extends Error {}
 
-const changesSettings = ({ changes }: ResolvedContext) => Boolean(changes.pending.length)
+/** Whether the user has ordered a registries.yaml that this node lacks, or without a node, that any does. */
+export const needsRegistries = ({ changes }: ResolvedContext, node?: ClusterNode): boolean =>
+  changes.ordered.includes('registries') &&
+  (!node || Boolean(changes.outdated.get(node.instanceId)?.includes('registries')))
+
+const changesSettings = (context: ResolvedContext) =>
+  context.changes.pending.length > 0 || needsRegistries(context)
 
 /** Keeps a copy of the settings on each of these nodes, which all work. */
 export async function prepareRollback(
@@ -17,7 +23,12 @@ export async function prepareRollback(
   nodes: readonly ClusterNode[],
 ): Promise<void> {
   if (changesSettings(context))
-    answersOf(await context.runner.run(backUpSettings(Object.keys(policyFiles(context.spec))), nodes))
+    answersOf(
+      await context.runner.run(
+        backUpSettings(Object.keys(policyFiles(context.spec)), needsRegistries(context)),
+        nodes,
+      ),
+    )
 }
 
 // RKE2 stays up while its kubelet or its API server crashes, so some failures show only as a timeout. A real server needs about a minute.

@@ -1,7 +1,7 @@
 import type { Context, ResolvedContext } from '../../context/context.ts'
 import { permitSnapshot } from '../../context/destroy.ts'
 import { type ConfigChange, changeText } from '../../decisions/node-config/config-change.ts'
-import type { ClusterNode, Role } from '../../decisions/state/nodes.ts'
+import { allNodes, type ClusterNode, idsOf, type Role } from '../../decisions/state/nodes.ts'
 import { compareVersions } from '../../decisions/values/compare-versions.ts'
 import { artifactsUrl } from '../../decisions/values/version.ts'
 import { storePolicies } from '../../phases/nodes/install-on.ts'
@@ -15,6 +15,8 @@ import { listNames, listNodes } from '../../runtime/name-ranges.ts'
 import { thisStep } from '../../runtime/next-step.ts'
 import { pluralize } from '../../runtime/pluralize.ts'
 import { storeSettings } from '../../settings/store-settings.ts'
+import { readApplied, withApplied } from '../../settings/stored/applied-record.ts'
+import { parseStored, settingsText } from '../../settings/stored/kept-settings.ts'
 import { drainNode, handOverLeadership, uncordonNodes } from '../drain/drain-node.ts'
 import { awaitWorkloads, readPlacement, readWorkloads } from '../drain/read-placement.ts'
 import { readyWorkloads } from '../drain/ready-workloads.ts'
@@ -22,12 +24,15 @@ import { type AgentStep, whyNotDrain } from './agent-steps.ts'
 import { awaitNodesReady, awaitStable, awaitStillStable } from './await-settled.ts'
 import { rolledBackAt, type Stop, snapshotName, stoppedAt, stoppedBetween } from './describe-stop.ts'
 import { type AwaitReturn, withoutTraffic } from './out-of-balancer.ts'
-import { prepareRollback, RolledBackError, withRollback } from './rollback.ts'
+import { needsRegistries, prepareRollback, RolledBackError, withRollback } from './rollback.ts'
 import { nodesOf, type RunningNode, type UpgradeStep } from './upgrade-plan.ts'
 import { downloadRke2, upgradeRke2 } from './upgrade-scripts.ts'
 
 export interface Upgrade {
   readonly running: readonly RunningNode[]
+  /** Whether a node lacks the version or a setting. It may be replaced, and then has no step. */
+  readonly isDue: boolean
+  readonly hasNewRegistries?: boolean
   readonly steps: readonly UpgradeStep[]
   /** The exact version of RKE2. */
   readonly version: string
@@ -44,7 +49,9 @@ export async function prepareUpgrade(
   context: ResolvedContext,
   { running, steps, version, withNginx = false }: Upgrade,
 ): Promise<void> {
-  const servers = running.filter(({ node }) => node.role === 'server')
+  // Surplus servers are gone by now.
+  const existing = idsOf((await context.nodes()).servers)
+  const servers = running.filter(({ node }) => existing.includes(node.instanceId))
   const machines = servers.map(({ node }) => node)
   await retireManifests(context, machines)
   await protectCharts(context, machines, [...servers.map((one) => one.version), version])
@@ -123,11 +130,13 @@ async function explainStop(
   return new AggregateError([error.cause, rolledBackAt(names, stop, isPending)])
 }
 
-/** Stores the settings from before this run, so that no later run applies the new ones. @returns false if an earlier run has begun to apply some */
+/** Stores RKE2's settings from before this run, so that no later run applies the new ones. @returns false if other nodes may get or have them */
 async function forgetNewSettings(context: ResolvedContext): Promise<boolean> {
-  const { stored, formers } = context.changes
-  if (stored === undefined || formers.length > 1) return false
-  await storeSettings(context, stored)
+  const { after, formers, nodes } = context.changes
+  const known = idsOf(allNodes(nodes))
+  const hasNewNodes = idsOf(allNodes(await context.nodes())).some((id) => !known.includes(id))
+  if (formers.length > 1 || hasNewNodes || needsRegistries(context)) return false
+  await storeSettings(context, withApplied(settingsText(parseStored(after).settings), readApplied(after)))
   return true
 }
 
@@ -258,6 +267,7 @@ async function restartNodes(
       order: String(clock.now()),
       keys: config[role].keys,
       config: changeText(config[role]),
+      registries: needsRegistries(context) ? spec.registries : '',
       leaves: role === 'server' && servers.length > 1,
     })
     answersOf(await runner.run(script, nodes))

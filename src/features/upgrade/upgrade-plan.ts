@@ -16,6 +16,8 @@ export interface RunningNode {
   readonly leads: boolean
   /** Whether RKE2 has to restart there even if the version is right. */
   readonly restart: boolean
+  /** Whether it is removed or replaced instead. */
+  readonly leaves?: boolean
 }
 
 export const nodesOf = (one: UpgradeStep): readonly ClusterNode[] =>
@@ -43,7 +45,7 @@ export function upgradePlan(
 ): UpgradePlan {
   const refusal = findRefusal(nodes, version)
   if (refusal) return refusal
-  const due = nodes.filter((one) => one.restart || one.version !== version)
+  const due = nodes.filter((one) => !one.leaves && (one.restart || one.version !== version))
   const servers = due.filter(({ node }) => node.role === 'server')
   const agents = due.filter(({ node }) => node.role === 'agent').map(({ node }) => node)
   const isAlone = nodes.filter(({ node }) => node.role === 'server').length === 1

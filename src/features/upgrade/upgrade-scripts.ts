@@ -57,12 +57,15 @@ export const upgradeRke2 = (
     order,
     keys = [],
     config = '',
+    registries = '',
     leaves = false,
     ...release
   }: Release & {
     readonly order: string
     readonly keys?: readonly string[]
     readonly config?: string
+    /** A new registries.yaml; empty if the file stays. */
+    readonly registries?: string
     readonly leaves?: boolean
   },
 ) =>
@@ -75,6 +78,7 @@ export const upgradeRke2 = (
       ORDER: order,
       KEYS: keys.join(' '),
       CONFIG: config,
+      REGISTRIES: registries,
       ...preparationFor(config),
       LEAVE: leaves ? 'leave' : '',
     },
@@ -83,11 +87,11 @@ export const upgradeRke2 = (
   })
 
 /** Backs up config.yaml and these other files, for `rollBackSettings`. */
-export const backUpSettings = (files: readonly string[]) =>
+export const backUpSettings = (files: readonly string[], withRegistries = false) =>
   defineScript({
     name: 'keep-settings',
     body: backUpSettingsBody,
-    settings: { FILES: files.join('\n') },
+    settings: { FILES: files.join('\n'), WITH_REGISTRIES: String(withRegistries) },
     answer: z.object({}),
   })
 

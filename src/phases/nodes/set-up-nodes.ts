@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto'
 import type { Context, ResolvedContext } from '../../context/context.ts'
-import type { ClusterNode } from '../../decisions/state/nodes.ts'
+import { type ClusterNode, isOwnMachine } from '../../decisions/state/nodes.ts'
 import { nodeAnswersOf } from '../../platform/nodes/node-failure.ts'
 import { redactUserOutput } from '../../platform/nodes/redact-secrets.ts'
 import { runForEach } from '../../platform/nodes/run-together.ts'
@@ -61,7 +61,9 @@ async function runSetup(
   const namesIn = (state: SetupStatus['state']) =>
     namesOf(nodes.filter(({ name }) => statuses.get(name)?.state === state))
   if (namesIn('done')) log.info(`${setup.title} succeeded on ${namesIn('done')}`)
-  if (namesIn('too-late') && setup.input in changes.chosen)
+  const areReplaced =
+    changes.appliesAll && changes.ordered.includes('node-setup') && !nodes.some(isOwnMachine)
+  if (namesIn('too-late') && setup.input in changes.chosen && !areReplaced)
     log.warning(
       `${setup.title} has not run on ${namesIn('too-late')}, because RKE2 has already started there. To run a script there, use ${step('exec')}`,
     )

@@ -127,6 +127,7 @@ export function toInstance(instance: Instance): TaggedInstance {
     ...fromTags,
     ...machine,
     ...access,
+    imageId: instance.ImageId ?? '',
     userTags: userTagsIn(tags),
     launchedAt: firstLaunchedAt,
     ...(spot && { spot }),

@@ -1,5 +1,6 @@
 import {
   CreateTagsCommand,
+  DeleteTagsCommand,
   DeleteVolumeCommand,
   type EC2Client,
   type Filter,
@@ -134,12 +135,21 @@ const NOT_FOUND = [
 ]
 
 /** Tags EC2 resources. If one of them no longer exists, the others are tagged separately. */
-export async function tagResources(ec2: EC2Client, ids: readonly string[], tags: Tags): Promise<void> {
-  const tag = (Resources: string[]) =>
-    ignoreErrors(
-      NOT_FOUND,
-      ec2.send(new CreateTagsCommand({ Resources, Tags: tagList(tags) })).then(() => true),
-    )
+export const tagResources = (ec2: EC2Client, ids: readonly string[], tags: Tags): Promise<void> =>
+  forExisting(ids, (Resources) => ec2.send(new CreateTagsCommand({ Resources, Tags: tagList(tags) })))
+
+/** @param keys must not be empty, or EC2 removes all tags */
+export const untagResources = (
+  ec2: EC2Client,
+  ids: readonly string[],
+  keys: readonly string[],
+): Promise<void> =>
+  forExisting(ids, (Resources) =>
+    ec2.send(new DeleteTagsCommand({ Resources, Tags: keys.map((Key) => ({ Key })) })),
+  )
+
+async function forExisting(ids: readonly string[], call: (ids: string[]) => Promise<object>): Promise<void> {
+  const tryCall = (some: string[]) => ignoreErrors(NOT_FOUND, call(some))
   for (const batch of batches(ids, MAX_TAGGED))
-    if (!(await tag(batch))) for (const id of batch) await tag([id])
+    if (!(await tryCall(batch))) for (const id of batch) await tryCall([id])
 }

@@ -1,4 +1,11 @@
-import { type IAMClient, type Tag, TagInstanceProfileCommand, TagRoleCommand } from '@aws-sdk/client-iam'
+import {
+  type IAMClient,
+  type Tag,
+  TagInstanceProfileCommand,
+  TagRoleCommand,
+  UntagInstanceProfileCommand,
+  UntagRoleCommand,
+} from '@aws-sdk/client-iam'
 import { type Tags, tagKeys } from '../../decisions/state/tags.ts'
 import { deleteProfile, deleteRole, removeFromProfile } from './delete-roles.ts'
 import { ignoreErrors } from './errors.ts'
@@ -60,5 +67,22 @@ export async function tagOwnInstanceProfile(
     role && ignoreErrors(NOT_FOUND, iam.send(new TagRoleCommand({ RoleName: name, Tags }))),
     profile &&
       ignoreErrors(NOT_FOUND, iam.send(new TagInstanceProfileCommand({ InstanceProfileName: name, Tags }))),
+  ])
+}
+
+export async function untagOwnInstanceProfile(
+  iam: IAMClient,
+  name: string,
+  { cluster, keys }: { cluster: string; keys: readonly string[] },
+): Promise<void> {
+  const TagKeys = [...keys]
+  const { role, profile } = await ownInstanceProfile(iam, name, cluster)
+  await Promise.all([
+    role && ignoreErrors(NOT_FOUND, iam.send(new UntagRoleCommand({ RoleName: name, TagKeys }))),
+    profile &&
+      ignoreErrors(
+        NOT_FOUND,
+        iam.send(new UntagInstanceProfileCommand({ InstanceProfileName: name, TagKeys })),
+      ),
   ])
 }

@@ -6,6 +6,7 @@ import {
   PutParameterCommand,
   paginateDescribeParameters,
   paginateGetParametersByPath,
+  RemoveTagsFromResourceCommand,
   type SSMClient,
   type Tag,
 } from '@aws-sdk/client-ssm'
@@ -148,6 +149,16 @@ export async function tagsInSsm(ssm: SSMClient, ResourceType: Taggable, Resource
 
 export async function tagInSsm(ssm: SSMClient, ResourceType: Taggable, ResourceId: string, tags: Tags) {
   const call = ssm.send(new AddTagsToResourceCommand({ ResourceType, ResourceId, Tags: tagList(tags) }))
+  await ignoreErrors(['InvalidResourceId'], call)
+}
+
+export async function untagInSsm(
+  ssm: SSMClient,
+  ResourceType: Taggable,
+  ResourceId: string,
+  keys: readonly string[],
+) {
+  const call = ssm.send(new RemoveTagsFromResourceCommand({ ResourceType, ResourceId, TagKeys: [...keys] }))
   await ignoreErrors(['InvalidResourceId'], call)
 }
 

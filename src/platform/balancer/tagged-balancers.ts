@@ -6,6 +6,7 @@ import {
   paginateDescribeListeners,
   paginateDescribeLoadBalancers,
   paginateDescribeTargetGroups,
+  RemoveTagsCommand,
   type Tag,
   type TargetGroup,
 } from '@aws-sdk/client-elastic-load-balancing-v2'
@@ -189,4 +190,16 @@ export async function tagElbResources(
 ): Promise<void> {
   for (const arn of arns)
     await ignoreErrors(NOT_FOUND, elb.send(new AddTagsCommand({ ResourceArns: [arn], Tags: tagList(tags) })))
+}
+
+export async function untagElbResources(
+  elb: ElasticLoadBalancingV2Client,
+  arns: readonly string[],
+  keys: readonly string[],
+): Promise<void> {
+  for (const arn of arns)
+    await ignoreErrors(
+      NOT_FOUND,
+      elb.send(new RemoveTagsCommand({ ResourceArns: [arn], TagKeys: [...keys] })),
+    )
 }

@@ -5,7 +5,8 @@ import { findEntry } from '../table/inputs.ts'
 /** `1 → 2`, or `adds debug; removes kubelet-arg`. Values of files, scripts and URLs are left out, as they may be secret. */
 export function describeChange(name: string, before: unknown, after: unknown): string {
   const next = keysOf(after)
-  if (!next) return findEntry(name)?.isFreeText ? 'changes' : `${shown(name, before)} → ${shown(name, after)}`
+  if (!next)
+    return findEntry(name)?.isFreeText ? 'changes' : `${showValue(name, before)} → ${showValue(name, after)}`
   const all = differences(keysOf(before) ?? new Map(), next)
   const parts = VERBS.flatMap((verb) => {
     const paths = all.filter((one) => one.verb === verb).map(({ path }) => path)
@@ -44,5 +45,6 @@ function keysOf(value: unknown): Keys | undefined {
   return isObject(value) ? entriesOf(value) : undefined
 }
 
-const shown = (name: string, value: unknown): string =>
+/** A value that is no file or script, as a user would write it. */
+export const showValue = (name: string, value: unknown): string =>
   value === UNKNOWN ? 'unknown' : `${isDuration(name, value) ? durationText(value) : (value ?? '')}` || 'none'

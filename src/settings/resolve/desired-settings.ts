@@ -1,3 +1,4 @@
+import { step } from '../../runtime/next-step.ts'
 import {
   isSame,
   isSameSetting,
@@ -26,6 +27,7 @@ export interface Desired {
   readonly faults: readonly InputError[]
   /** A line for each setting that changes, with the keys that it adds, changes or removes. */
   readonly changed: readonly string[]
+  readonly changedNames: readonly string[]
   /** Changed settings that existing resources don't get. */
   readonly unapplied: readonly string[]
   /** Settings that `spec` has a default for, because the cluster's value is unknown. */
@@ -44,6 +46,8 @@ interface Situation {
   readonly exists: boolean
   /** Whether the run restarts RKE2 on the nodes. */
   readonly restarts?: boolean | undefined
+  /** Whether the run gives existing resources all the changes that it can. */
+  readonly appliesAll?: boolean | undefined
   /** The settings that the action has as inputs. Their defaults are stored, so that a later release can't change them. */
   readonly names: readonly string[]
 }
@@ -64,7 +68,10 @@ export function desiredSettings(
   const toStore = valuesToStore(spec, settings, situation)
   // A step that has this input needs a value, unless the cluster has one.
   const address = situation.names.includes('balancer-address') ? { 'balancer-address': '' } : {}
-  const isAppliedByRestart = (name: string) => situation.restarts && restart.names.includes(name)
+  const isCarriedOut = (name: string) =>
+    (situation.restarts && restart.names.includes(name)) ||
+    (situation.appliesAll && unappliedChange(name)?.byUp)
+  const changedNames = changed.filter((name) => !immutable.includes(name))
   return {
     spec,
     faults: [
@@ -73,10 +80,9 @@ export function desiredSettings(
       ),
       ...immutableFaults(comparison, chosen),
     ],
-    changed: changed
-      .filter((name) => !immutable.includes(name))
-      .map((name) => `${name}: ${describeChange(name, current[name], requested[name])}`),
-    unapplied: changed.filter((name) => isUnapplied(name, requested, current) && !isAppliedByRestart(name)),
+    changed: changedNames.map((name) => `${name}: ${describeChange(name, current[name], requested[name])}`),
+    changedNames,
+    unapplied: changed.filter((name) => isUnapplied(name, requested, current) && !isCarriedOut(name)),
     unknown: unknown.filter((name) => !rulesOf(name).mayBeUnknown),
     pending: restart.names,
     formers: [{}, ...comparison.pending].map((values) =>
@@ -227,7 +233,10 @@ function isUnapplied(name: string, requested: KnownSettings, current: KnownSetti
 const itemsOf = (value: unknown) => (typeof value === 'boolean' ? [value].filter(Boolean) : value)
 
 /** One line per setting, with the advice on how to apply it. */
-export const describeUnapplied = (cluster: string, names: readonly string[]): string =>
-  `${cluster} was created with different settings. These changes are not applied:${names
-    .map((name) => `\n  ${name}: ${unappliedChange(name)?.advice}`)
-    .join('')}`
+export function describeUnapplied(cluster: string, names: readonly string[]): string {
+  const lines = names.map((name) => {
+    const { advice, byUp } = unappliedChange(name) ?? {}
+    return `\n  ${name}: ${advice}${byUp ? `. To apply it to the whole cluster, run ${step('cluster')}` : ''}`
+  })
+  return `${cluster} was created with different settings. These changes are not applied:${lines.join('')}`
+}

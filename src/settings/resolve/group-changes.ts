@@ -53,4 +53,4 @@ export interface OmittedGroup {
 
 /** How to keep a group, or to remove it on purpose. */
 export const describeGroupChoice = ({ name, members }: OmittedGroup): string =>
-  `Add {name: ${name}, count: ${members.length}} to node-groups to keep the group, or count: 0 to have scale remove it.`
+  `Add {name: ${name}, count: ${members.length}} to node-groups to keep the group, or count: 0 to remove it.`

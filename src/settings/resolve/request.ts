@@ -9,6 +9,8 @@ export interface Requested {
   readonly names: readonly string[]
   /** The settings of `config` that inputs override. */
   readonly overridden?: readonly string[]
+  /** Set if `config` is a file. `keys` are the settings that come from it, and not from inputs. */
+  readonly file?: { readonly id: string; readonly keys: readonly string[] } | undefined
   /** Whether `confirm` repeats the cluster's name. */
   readonly isConfirmed?: boolean
   /** Whether the step has generated the cluster's name. */

@@ -17,6 +17,12 @@ type Outdated = z.output<typeof outdated>
 const appliedRecord = z.object({
   /** The machines that are older than a setting. */
   outdated: z.array(outdated).optional().catch(undefined),
+  /** The settings for which a run has ordered the restart or replacement of those machines. The next `up` finishes that. */
+  ordered: z.array(z.string()).optional().catch(undefined),
+  /** The former items of lists, such as `tags`, that resources may still have. A list is named here until `up` has applied its new value. */
+  former: z.record(z.string(), z.array(z.string())).optional().catch(undefined),
+  /** The settings that each config file has set, by the file's id. */
+  files: z.record(z.string(), z.array(z.string())).optional().catch(undefined),
   /** Set from the beginning of a restore until the cluster has started. */
   isRestoring: z.literal(true).optional().catch(undefined),
 })
@@ -29,14 +35,17 @@ export const readApplied = (settingsText = '{}'): AppliedRecord =>
 
 /** The stored settings with these parts of the record replaced. */
 export function withApplied(settingsText: string, record: AppliedRecord): string {
-  const merged = { ...JSON.parse(settingsText), ...record }
-  return asciiJson({ ...merged, outdated: merged.outdated?.length ? merged.outdated : undefined })
+  const merged: AppliedRecord = { ...JSON.parse(settingsText), ...record }
+  const empty = COLLECTIONS.filter((key) => !Object.keys(merged[key] ?? {}).length)
+  return asciiJson({ ...merged, ...Object.fromEntries(empty.map((key) => [key, undefined])) })
 }
+
+const COLLECTIONS = ['outdated', 'ordered', 'former', 'files'] as const
 
 /** Short, because the stored settings travel to the servers in a command. */
 export const shortId = ({ instanceId }: Pick<ClusterNode, 'instanceId'>): string => instanceId.slice(-8)
 
-const hashValue = (value: unknown): string =>
+export const hashValue = (value: unknown): string =>
   createHash('sha256')
     .update(JSON.stringify([value]))
     .digest('hex')

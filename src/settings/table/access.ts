@@ -15,6 +15,16 @@ export const ALLOWED = 'allowed-cidrs'
 const clientRanges = (...words: string[]) =>
   list((item) => (words.includes(item) ? undefined : cidrFault(item)))
 
+function opensPorts(
+  ranges: unknown,
+  _: unknown,
+  settings: Readonly<Record<string, unknown>>,
+): string | false {
+  const [before, allowed, ports] = [[ranges].flat(), [settings[ALLOWED]].flat(), [settings['expose']].flat()]
+  const isWider = !before.includes(ALLOWED) && allowed.some((range) => !before.includes(range))
+  return ports.length > 0 && isWider && 'its default would open the exposed ports to allowed-cidrs'
+}
+
 /** How clients reach the API and applications. */
 export const accessSettings = {
   'api-access': {
@@ -101,6 +111,7 @@ export const accessSettings = {
       'CIDR ranges outside the VPC that may reach the exposed ports, or `none`. The word `allowed-cidrs` stands for the ranges of that input.',
     onChange: 'applied',
     unset: 'its-default',
+    ifOmitted: opensPorts,
     stored: { spellsOutNone: true },
     inRestore: OF_THE_CLIENTS,
     inCopy: 'public',

@@ -15,8 +15,8 @@ export const accountSettings = {
     description: 'Up to 35 tags for all resources, as key=value.',
     onChange: {
       when: (next, old) => removesItems(next, old) || removesItems(old, next),
-      advice:
-        'only new resources get the new tags. Change those of existing resources by hand, or create a new cluster',
+      advice: 'only new resources get the new tags',
+      byUp: true,
     },
     unset: 'none',
     inRestore: OF_THE_SITE,

@@ -34,6 +34,7 @@ export const lifetimeSettings = {
     description:
       'Protect the cluster and its disks from expiry and deletion, until a run sets `false`, which on EC2 needs a `ttl`. Requires `cluster-name`. A pull request’s cluster still has an age limit. Default: unchanged. A restore that replaces a protected cluster is protected too.',
     onChange: 'not-kept',
+    ifOmitted: (isProtected) => isProtected === true && 'an omission doesn’t remove the protection',
     inCopy: 'free',
     actions: ['provision-nodes', 'teardown'],
   },

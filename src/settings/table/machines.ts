@@ -10,14 +10,16 @@ import {
   instanceTypes,
   text,
 } from '../../decisions/values/values.ts'
-import { capacityType, editsMachines, nodeGroups } from '../values/agent-groups.ts'
+import { agentsIn, capacityType, editsMachines, nodeGroups } from '../values/agent-groups.ts'
 import { clusterName } from '../values/cluster-name.ts'
 import { imageFault } from '../values/machine-image.ts'
 import { setupScript } from '../values/node-setup.ts'
 import {
   ALWAYS,
+  IF_FEWER_MACHINES,
   NEW_CLUSTER,
   NEW_MACHINES,
+  NO_WAY_BACK,
   OF_THE_ORIGIN,
   OF_THE_SITE,
   PHASES,
@@ -75,6 +77,7 @@ export const machineSettings = {
       'Name of a saved cluster to copy into a new VPC, with its settings, applications and data. All copies share the original’s certificate authorities, token and Secrets.',
     only: { machines: 'ec2' },
     onChange: NEW_CLUSTER,
+    ifOmitted: 'stays',
     inRestore: OF_THE_ORIGIN,
     inCopy: 'same',
     actions: [],
@@ -86,6 +89,7 @@ export const machineSettings = {
       'Preset for `machines`, `balancer`, `mesh` and `network`. `cloud`: EC2 behind a network load balancer. `datacenter`: your own machines behind nginx. `edge`: your own machines, connected by Tailscale.',
     onChange: 'applied',
     unset: 'its-default',
+    ifOmitted: NO_WAY_BACK,
     inRestore: OF_THE_SITE,
     inCopy: 'same',
     actions: ['invite-machines', 'provision-nodes', ...SERVER_PHASES],
@@ -96,6 +100,7 @@ export const machineSettings = {
       '`ec2` launches instances. `own` uses machines that you register with invite-machines. Default: `ec2` with `topology: cloud`, otherwise `own`.',
     onChange: 'applied',
     unset: 'its-default',
+    ifOmitted: NO_WAY_BACK,
     inRestore: OF_THE_SITE,
     inCopy: 'same',
     actions: ['invite-machines', 'provision-nodes'],
@@ -168,6 +173,7 @@ export const machineSettings = {
       'Number of servers (control plane and etcd): 1, 3, 5 or 7. Default: 3, or 1 with `topology: edge`.',
     onChange: 'applied',
     unset: 'its-default',
+    ifOmitted: IF_FEWER_MACHINES,
     inRestore: ALWAYS,
     inCopy: 'same',
     actions: [
@@ -184,6 +190,7 @@ export const machineSettings = {
     description: 'Number of agents (workers), 0 to 1000. Default: 3, or 2 with `topology: edge`.',
     onChange: 'applied',
     unset: 'its-default',
+    ifOmitted: IF_FEWER_MACHINES,
     inRestore: UNLESS_ISOLATED,
     inCopy: 'same',
     actions: ['invite-machines', 'provision-nodes', ...SERVER_PHASES, 'install-cilium', 'scale', 'local'],
@@ -226,6 +233,8 @@ export const machineSettings = {
     only: { machines: 'ec2' },
     onChange: { ...NEW_MACHINES, when: editsMachines },
     unset: 'none',
+    ifOmitted: (groups, _, settings) =>
+      IF_FEWER_MACHINES(agentsIn(groups as { count: number }[]), settings['agents'], settings),
     inRestore: UNLESS_ISOLATED,
     inCopy: 'same',
     actions: ['provision-nodes', 'join-agents', 'verify-ha', 'scale', 'local'],
@@ -236,7 +245,7 @@ export const machineSettings = {
     description:
       'Script or script file to run as root on each node before RKE2 first starts. At most 16 KiB; `none` removes an earlier script.',
     isFreeText: true,
-    // A new script reaches existing machines on which RKE2 has not started. setUpNodes warns about the others.
+    // A new script reaches existing machines on which RKE2 has not started. `up` replaces the others, if they are in EC2.
     onChange: 'applied',
     unset: 'none',
     inRestore: ALWAYS,
@@ -274,7 +283,8 @@ export const machineSettings = {
     description:
       'Use an AMI from bake-image, if one matches `image`, the architecture and the RKE2 version. Ignored if `image` is an AMI id.',
     only: { machines: 'ec2' },
-    onChange: NEW_MACHINES,
+    // It only says where new machines get RKE2 from.
+    onChange: 'applied',
     unset: 'its-default',
     inRestore: OF_THE_SITE,
     inCopy: 'free',

@@ -54,7 +54,7 @@ export const networkSettings = {
       .prefault(''),
     description: 'Up to four extra security groups for all machines.',
     only: { machines: 'ec2' },
-    // A run that removes a group fails until no machine has it.
+    // Other runs than `up` fail while a machine has a group that they remove.
     onChange: { ...NEW_MACHINES, when: (next, old) => removesItems(old, next) },
     unset: 'none',
     inRestore: OF_THE_SITE,

@@ -12,7 +12,7 @@ import {
   ALWAYS,
   NEW_CLUSTER,
   OF_THE_SITE,
-  REGISTERED,
+  ON_JOIN,
   RESTART,
   SERVER_PHASES,
   type Setting,
@@ -35,7 +35,7 @@ export const rke2Settings = {
   'rke2-version': {
     // The default is applied when the version of a new cluster is resolved. Here it would look like an order to existing clusters.
     schema: versionInput.optional(),
-    description: `RKE2 version: \`stable\`, \`latest\`, a minor version (v1.35), or an exact one (v1.35.4+rke2r1). v1.35.4 means v1.35.4+rke2r1. An existing cluster must already run a minor or exact version. Default: the version of the existing cluster, otherwise the latest patch of ${DEFAULT_MINOR}.`,
+    description: `RKE2 version: \`stable\`, \`latest\`, a minor version (v1.35), or an exact one (v1.35.4+rke2r1). v1.35.4 means v1.35.4+rke2r1. A running cluster is upgraded if it has another minor or exact version, and never for a channel or a new patch. Default: the version of the existing cluster, otherwise the latest patch of ${DEFAULT_MINOR}.`,
     onChange: 'not-kept',
     inCopy: 'same',
     actions: ['provision-nodes', 'bake-image', 'local'],
@@ -64,7 +64,7 @@ export const rke2Settings = {
     schema: taints.prefault('CriticalAddonsOnly=true:NoExecute'),
     description:
       'Taints for servers, as key=value:Effect, or `none`. RKE2’s install Jobs must tolerate these taints. Ignored without agents, except in an isolated restore.',
-    onChange: REGISTERED,
+    onChange: ON_JOIN,
     unset: 'its-default',
     inRestore: UNLESS_ISOLATED,
     inCopy: 'same',
@@ -75,7 +75,7 @@ export const rke2Settings = {
   'server-labels': {
     schema: labels.prefault(''),
     description: 'Labels for servers, as key=value.',
-    onChange: REGISTERED,
+    onChange: ON_JOIN,
     unset: 'none',
     inRestore: UNLESS_ISOLATED,
     inCopy: 'same',
@@ -84,7 +84,7 @@ export const rke2Settings = {
   'agent-labels': {
     schema: labels.prefault(''),
     description: 'Labels for agents, as key=value.',
-    onChange: REGISTERED,
+    onChange: ON_JOIN,
     unset: 'none',
     inRestore: UNLESS_ISOLATED,
     inCopy: 'same',
@@ -93,7 +93,7 @@ export const rke2Settings = {
   'agent-taints': {
     schema: taints.prefault(''),
     description: 'Taints for agents, as key=value:Effect.',
-    onChange: REGISTERED,
+    onChange: ON_JOIN,
     unset: 'none',
     inRestore: UNLESS_ISOLATED,
     inCopy: 'same',
@@ -137,11 +137,7 @@ export const rke2Settings = {
     readScalar: registriesScalar,
     description: 'RKE2’s registries.yaml, with mirrors and passwords, as YAML or a file path.',
     isFreeText: true,
-    onChange: {
-      advice:
-        'only nodes that join from now on get the new file. On existing nodes, edit /etc/rancher/rke2/registries.yaml, and then run upgrade with restart: true',
-      storedApart: true,
-    },
+    onChange: { ...ON_JOIN, storedApart: true },
     unset: 'none',
     inRestore: UNLESS_ISOLATED,
     inCopy: 'same',
@@ -230,6 +226,7 @@ export const rke2Settings = {
     description: 'Encrypt pod traffic with WireGuard. Default: `true`, or `false` with Tailscale.',
     onChange: 'applied',
     unset: 'its-default',
+    ifOmitted: (isOn) => isOn === true && 'its default would end the encryption of pod traffic',
     inRestore: ALWAYS,
     inCopy: 'same',
     actions: ['provision-nodes', 'bootstrap-first-server', 'install-cilium', 'verify-ha'],

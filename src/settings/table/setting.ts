@@ -54,6 +54,12 @@ interface Entry extends HelpFields {
   readonly steps?: readonly string[]
   /** Other settings that follow when the user gives this one, unless those are given too. */
   brings?(value: unknown, cluster: SettingsSoFar): Readonly<Record<string, unknown>>
+  /**
+   * What happens when it leaves the config file that has set it. Without this, it returns to its default. `stays` is for a setting that only says
+   * how the cluster was created. A function returns the harm that the default would do, for which the run is refused.
+   * @param settings those that the cluster would then have
+   */
+  readonly ifOmitted?: 'stays' | OmissionHarm
   /** For comparisons, if a value has several spellings. */
   readonly canonical?: (value: unknown) => unknown
   readonly stored?: StoredRules
@@ -66,6 +72,16 @@ interface Entry extends HelpFields {
    */
   readonly inCopy: 'same' | 'free' | 'own' | 'network' | 'public' | 'backups'
 }
+
+type OmissionHarm = (
+  value: unknown,
+  byDefault: unknown,
+  settings: Readonly<Record<string, unknown>>,
+) => string | false
+
+export const IF_FEWER_MACHINES: OmissionHarm = (count, byDefault) =>
+  Number(byDefault) < Number(count) && 'its default would remove machines'
+export const NO_WAY_BACK = () => 'a running cluster can’t change to its default'
 
 interface SettingsSoFar {
   /** What the cluster has, or inherits from a backup. */
@@ -113,14 +129,16 @@ interface StoredRules {
   readonly isVerbatim?: true
 }
 
-/** Existing resources keep the old value. New ones get the new value, and until all have it the setting is pending. */
+/** Existing resources don't simply take the new value. New ones get it, and until all have it the setting is pending. */
 export interface Unapplied {
-  /** How to apply it by hand. */
+  /** What a run that doesn't apply it does instead, or how to apply it by hand. */
   readonly advice: string
   readonly fixed?: true
+  /** Whether `up` applies it to existing resources. The six actions don't. */
+  readonly byUp?: true
   /** The value that is in effect while the setting is not set. Giving that value is no change. */
   implied?(stored: Readonly<Record<string, unknown>>): unknown
-  /** RKE2 reads it when it starts, so `upgrade` applies it, which needs it as an input. */
+  /** RKE2 reads it when it starts, so `up` and `upgrade` restart the nodes. `upgrade` needs it as an input. */
   readonly restarts?: true
   /** For lists, and flags that add something: whether a change is of this kind. A run applies the others. */
   when?(next: unknown[], old: unknown[], stored: Readonly<Record<string, unknown>>): boolean
@@ -131,22 +149,13 @@ export interface Unapplied {
 export const removesItems = (next: unknown[], old: unknown[]): boolean =>
   old.some((one) => !next.includes(one))
 
-export const NEW_MACHINES = {
-  advice: 'existing machines are not changed. Only new machines get the new value',
-} as const
+export const NEW_MACHINES = { advice: 'only new machines get the new value', byUp: true } as const
 export const NEW_CLUSTER = {
   advice: 'create a new cluster with another cluster-name',
   fixed: true,
 } as const
-export const RESTART = {
-  advice:
-    'only nodes that join in this run get the new value. The next upgrade applies it to all nodes, restarting one at a time',
-  restarts: true,
-} as const
-export const REGISTERED = {
-  advice:
-    'only applies when a node joins. Change existing nodes with kubectl label or kubectl taint, or launch new machines',
-} as const
+export const ON_JOIN = { advice: 'only nodes that join in this run get the new value', byUp: true } as const
+export const RESTART = { ...ON_JOIN, restarts: true } as const
 
 /** The actions that configure RKE2 on a server, whether it is the first one or joins. */
 export const SERVER_PHASES = ['bootstrap-first-server', 'join-servers'] as const

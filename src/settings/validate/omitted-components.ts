@@ -4,12 +4,13 @@ import { mergeSettings, serverInput, withoutPlus } from '../../decisions/rke2/rk
 import type { InputError } from '../table/settings.ts'
 import type { ClusterSpec } from '../table/spec.ts'
 
-/** Keys of RKE2's config.yaml that install a component, each with the value that installs none. */
+/** Keys of RKE2's config.yaml that install a component or upload backups, each with the value that turns that off. */
 const RKE2_COMPONENTS: Readonly<Record<string, string>> = {
   'ingress-controller': 'none',
   cni: 'cilium',
   'enable-servicelb': 'false',
   'embedded-registry': 'false',
+  'etcd-s3': 'false',
 }
 
 /** Values that are off in RKE2's chart, and that run a component or carry an application's traffic. */

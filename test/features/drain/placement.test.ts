@@ -251,3 +251,29 @@ test('a restore names the claims that have no data, and says how to go on', asyn
   expect(text).toMatch(/! restore .*default\/data \(.* is missing on shop-agent-1\)/)
   expect(text).toContain('delete the claim and its pod')
 })
+
+test.each(['--agent-instance-type m7i.large', '--agents 1'])(
+  'up %s loses a local volume only with confirm',
+  async (change) => {
+    const workloads = {
+      pods: [],
+      volumes: [volume(1), { ...volume(2), name: 'pvc-2' }],
+    }
+    const { refused, ok } = await withWorkloads(TWO, workloads)
+    await refused(`up shop ${change}`, 'confirmation-required', 'default/data', '--confirm shop')
+    expect((await ok(`plan shop ${change}`)).text).toMatch(/needs --confirm shop: the data of default\/data/)
+    expect((await ok(`up shop ${change} --confirm shop --checks api`)).text).toContain(
+      'the data of default/data was on',
+    )
+  },
+)
+
+test('a replacement that an earlier run has ordered, and that needs confirm, blocks no repair', async () => {
+  const { ok, lose, machines } = await withWorkloads(TWO, { pods: [database(1)], volumes: [volume(1)] })
+  await ok('uses provision-nodes shop --agent-instance-type m7i.large')
+  await lose('shop-agent-2')
+  expect((await ok('up shop --checks api')).text).toMatch(
+    /shop-agent-1, which needs confirmation.*pending: agent-instance-type/s,
+  )
+  expect(machines().map(({ type }) => type)).toEqual(['t3.large', 'm7i.large', 't3.large'])
+})

@@ -114,9 +114,7 @@ test('a run creates what was planned, and the next plan is empty', async () => {
   const different = await planCluster(other)
   expect(namesOf(of(different, 'extra'))).toEqual(['pr-42-agent-1'])
   expect(namesOf(of(different, 'start'))).toEqual(['pr-42-server-1'])
-  expect(planMarkdown(different)).toContain(
-    't3.large in eu-west-1b, running; m6i.large was requested, but existing machines are not changed',
-  )
+  expect(planMarkdown(different)).toContain('t3.large in eu-west-1b, running; m6i.large was requested')
 })
 
 test('an invalid setting causes the same error as in a run', async () => {

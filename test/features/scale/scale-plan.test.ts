@@ -27,12 +27,13 @@ const request = (role: Role, count: number, group?: string) => ({
 const plan = (
   requests,
   nodes,
-  { leader = 'server-1', endpoint = undefined, sick = [], volumes = [] } = {},
+  { leader = 'server-1', endpoint = undefined, sick = [], volumes = [], outdated = [] } = {},
 ) => {
   const { add, remove } = scalePlan(requests, clusterNodes(nodes), {
     leader,
     endpoint,
     sick,
+    outdated,
     placement: { ...UNKNOWN_PLACEMENT, volumes },
   })
   return { add, remove: remove.map(({ name }) => name) }

@@ -53,7 +53,7 @@ async function upgrade(
 
   const context = {
     spec: readRequest({ 'cluster-name': 'a' }).spec,
-    changes: { pending: [], formers: [{}], unknown: [] },
+    changes: { pending: [], formers: [{}], unknown: [], ordered: [] },
     aws: {},
     runner,
     log: silentLog,

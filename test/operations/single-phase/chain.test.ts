@@ -53,12 +53,19 @@ const SETTINGS = {
 }
 const INPUTS =
   "--servers 3 --agents 2 --rke2-version v1.35.4+rke2r1 --registries '{mirrors: {of.secret: {}}}'"
-const { 'agent-labels': _, manifests: __, ...CHANGES } = { ...SETTINGS, 'rke2-config': { debug: true } }
+/** Only the root action applies these to a running cluster. */
+const FOR_NODES = ['agent-labels', 'manifests', 'rke2-config', 'audit-policy', 'registries']
+const CHANGES = Object.fromEntries(Object.entries(SETTINGS).filter(([name]) => !FOR_NODES.includes(name)))
 const BACKED_UP = [`up old ${ONE}`, 'backup old --backup-to s3://acme']
 
 test.each([
   ['a new cluster, with inputs that override config', [], SETTINGS, INPUTS],
-  ['a cluster that exists', ['up shop --servers 1 --agents 1 --rke2-version v1.35'], CHANGES, INPUTS],
+  [
+    'a cluster that exists',
+    ['up shop --servers 1 --agents 1 --rke2-version v1.35'],
+    CHANGES,
+    INPUTS.replace(/ --registries.*/, ''),
+  ],
   ['a copy', [`up old ${ONE}`, 'save old --as golden'], { from: 'golden' }, ''],
   ['an isolated restore', BACKED_UP, { 'restore-from': 's3://acme/old' }, ''],
   ['a restore with workloads', BACKED_UP, { 'restore-from': 's3://acme/old', isolate: false }, ''],

@@ -38,7 +38,7 @@ async function withOldRole() {
   return played
 }
 
-test('nothing deletes a protected cluster or one of its machines', async () => {
+test('nothing deletes a protected cluster', async () => {
   const { ok, refused, run, wait, names } = await running('--servers 1 --agents 2 --ttl 2h --protect')
   for (const line of [
     'down shop',
@@ -46,7 +46,6 @@ test('nothing deletes a protected cluster or one of its machines', async () => {
     'uses teardown shop',
     'up shop --teardown always',
     'save shop --as golden --then delete',
-    'scale shop --agents 1',
   ])
     await refused(line, 'cluster-protected')
   await ok('up shop --ttl 1h')

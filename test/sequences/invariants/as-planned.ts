@@ -51,10 +51,19 @@ const restartedIn = ({ result, before }: Turn) =>
 
 function* comparePlan(turn: Turn, { outputs }: Result): Iterable<Violation> {
   if (turn.line.options['teardown'] === 'always') return
-  const { resources } = JSON.parse(readFileSync(outputs['plan-path'] ?? '', 'utf8'))
+  const { resources, steps = [] } = JSON.parse(readFileSync(outputs['plan-path'] ?? '', 'utf8'))
   const isNew = ({ id }) => !turn.before.resources.some((one) => one.id === id)
+  // Such a plan can't tell the other steps yet.
+  if (steps.some((step) => step.startsWith('repair the cluster'))) return
+  const unnamed = [...terminatedIn(turn), ...restartedIn(turn)].filter(
+    ({ name, node }) => !names(steps.join('\n'), node || name),
+  )
+  if (hasSucceeded(turn) && unnamed.length)
+    yield ['up has removed or restarted a node that plan didn’t name', namesOf(unnamed)]
   for (const kind of ['instance', 'load balancer']) {
-    const planned = resources.filter((one) => one.kind.endsWith(kind) && one.change === 'create').length
+    const replaced = kind === 'instance' ? steps.filter((step) => step.startsWith('replace ')).length : 0
+    const planned =
+      replaced + resources.filter((one) => one.kind.endsWith(kind) && one.change === 'create').length
     const made = turn.after.resources.filter(
       (one) => one.kind === kind.replace(' ', '-') && isNew(one),
     ).length

@@ -1,5 +1,5 @@
 import type { Seen, SeenMachine } from '../../simulator/observe.ts'
-import { countsIn, settingsIn } from './requests.ts'
+import { countsIn, settingsIn, settingsOn } from './requests.ts'
 import {
   deletedIn,
   type Invariant,
@@ -41,28 +41,39 @@ function deletesCluster(turn: Turn): boolean {
 const isOriginal = (turn: Turn) =>
   turn.line.options['from'] && own(turn, turn.before).some(({ tags }) => !tags['rke2-action:node-prefix'])
 
-/** Whether `scale` was given a size that has no room for this machine. */
+/** Whether `up` or `scale` was given a size that has no room for this machine. */
 function isSurplus(turn: Turn, { role, group = '' }: SeenMachine): boolean {
   const size = settingsIn(turn.line)[`${role}s`]
-  if (turn.operation !== 'scale' || size === undefined) return false
+  if (!['up', 'scale'].includes(turn.operation) || size === undefined) return false
   const byGroup = 'node-groups' in turn.line.options && role === 'agent'
   const wanted = byGroup ? (countsIn(size)[group] ?? 0) : Number(size)
-  const staying = own(turn, turn.before).filter(
-    (one) =>
-      one.role === role &&
-      (!byGroup || (one.group ?? '') === group) &&
-      turn.after.machines.some(({ instanceId }) => instanceId === one.instanceId),
+  const staying = own(turn, turn.after).filter(
+    (one) => one.role === role && (!byGroup || (one.group ?? '') === group),
   )
   return staying.length >= wanted
+}
+
+/** Whether the machine lacks a value that a command has given, and another one has taken its place. */
+function isReplaced(turn: Turn, machine: SeenMachine): boolean {
+  const asked = turn.requests[machine.cluster]?.settings ?? {}
+  const isOutdated = Object.entries(settingsOn(machine)).some(
+    ([name, value]) =>
+      /instance-type|volume-size|node-setup/.test(name) && asked[name]?.some((one) => one !== value),
+  )
+  const peersIn = (seen: Seen) =>
+    own(turn, seen).filter(({ role, group }) => role === machine.role && group === machine.group)
+  const hasSuccessor = peersIn(turn.after).some(({ isReady }) => isReady)
+  return ['up', 'scale'].includes(turn.operation) && isOutdated && hasSuccessor
 }
 
 function mayTerminate(turn: Turn, machine: SeenMachine): boolean {
   const { line, operation, after } = turn
   if (machine.tags['rke2-action:leaving'] && machine.cluster === line.cluster) return true
+  if (machine.cluster === line.cluster && (isSurplus(turn, machine) || isReplaced(turn, machine))) return true
   if (isProtected(turn, machine.cluster)) return false
   if (operation === 'sweep') return Date.parse(machine.tags['rke2-action:expires-at'] ?? '') <= after.now
   if (operation === 'bake-image') return !(machine.cluster in turn.requests)
-  return machine.cluster === line.cluster && (deletesCluster(turn) || isSurplus(turn, machine))
+  return machine.cluster === line.cluster && deletesCluster(turn)
 }
 
 /** A save that lacks an image or its layout is of no use. */

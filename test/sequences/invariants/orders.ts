@@ -12,7 +12,7 @@ export interface Orders {
   /** The earliest end that somebody has chosen, in milliseconds since the epoch. */
   readonly endsAt: number
   readonly isProtected: boolean
-  /** Each `scale` that has not finished, which a later command may complete. */
+  /** Each `scale` that has not finished, and each command that has given a setting for new machines, which a later command may complete. */
   readonly unfinished: readonly CommandLine[]
 }
 
@@ -69,14 +69,33 @@ export function chosenEnd(line: CommandLine, orders: Orders, situation: Situatio
   return lifetimes.length ? now + Math.min(...lifetimes) : undefined
 }
 
+const FOR_NEW_MACHINES = [
+  'server-instance-type',
+  'agent-instance-type',
+  'volume-size',
+  'node-setup',
+  'node-groups',
+]
+
+const ordersNewMachines = (line: CommandLine): boolean =>
+  ['up', 'provision-nodes'].includes(operationOf(line)) &&
+  FOR_NEW_MACHINES.some((name) => name in line.options)
+
 /** The orders once a command has ended. `end` is its `chosenEnd`. */
 export function ordersAfter(
-  orders: Orders,
+  earlier: Orders,
   line: CommandLine,
   { end, exitCode }: { end: number | undefined; exitCode: number | null },
 ): Orders {
-  if (operationOf(line) === 'scale')
-    return { ...orders, unfinished: exitCode === 0 ? [] : [...orders.unfinished, line] }
+  const isOpen = (one: CommandLine) =>
+    ordersNewMachines(one) || exitCode !== 0 || operationOf(line) !== 'scale'
+  const isOrder = ordersNewMachines(line) || (exitCode !== 0 && ['up', 'scale'].includes(operationOf(line)))
+  // What was ordered to be deleted with a job is no order for later ones.
+  const kept = { ...line, options: { ...line.options, teardown: 'never' } }
+  const orders = {
+    ...earlier,
+    unfinished: [...earlier.unfinished.filter(isOpen), ...(isOrder ? [kept] : [])],
+  }
   if (exitCode !== 0 || end === undefined) return orders
   return { ...orders, endsAt: end, isProtected: line.options['protect'] === 'true' }
 }
@@ -108,7 +127,12 @@ export function ordersErasure(line: CommandLine, member: Member, worked: boolean
       return !(line.isAction && (options['only-own'] || options['keep-existing']))
     case 'up':
     case 'provision-nodes':
-      return options['teardown'] === 'always' || (options['teardown'] === 'on-failure' && !worked)
+      return (
+        options['teardown'] === 'always' ||
+        (options['teardown'] === 'on-failure' && !worked) ||
+        ordersNewMachines(line) ||
+        (operationOf(line) === 'up' && countsMember(line, member))
+      )
     case 'save':
       return options['then'] === 'delete'
     case 'scale':

@@ -106,9 +106,9 @@ interface Given {
 
 /** Whether the value has surely replaced the former one. */
 function replaces(name: string, { operation, exitCode }: Given): boolean {
-  // `up` removes no machine, restarts no node, and creates no load balancer for nodes that don't know it.
-  const isOpen = ['servers', 'agents', 'balancer', 'rke2-config'].includes(name)
-  return exitCode === 0 && (!isOpen || operation === 'scale' || operation === 'upgrade')
+  // The six actions remove no machine and restart no node. No run creates a load balancer for nodes that don't know it.
+  const isOpen = ['servers', 'agents', 'rke2-config'].includes(name)
+  return exitCode === 0 && name !== 'balancer' && (!isOpen || ['up', 'scale', 'upgrade'].includes(operation))
 }
 
 /** By group, how many machines a size has. */

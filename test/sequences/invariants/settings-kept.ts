@@ -18,7 +18,9 @@ function* compare(turn: Turn, what: string, shown: Record<string, string | undef
 /** Machines that this command has launched or configured. */
 function* newNodes(turn: Turn): Iterable<Violation> {
   const before = own(turn, turn.before)
+  const asked = turn.operation === 'up' && turn.line.options['rke2-version']
   const versions = before.flatMap(({ version }) => version ?? [])
+  if (asked && versions.length) versions.push(versionOf(asked))
   for (const machine of own(turn, turn.after)) {
     const earlier = before.find(({ instanceId }) => instanceId === machine.instanceId)
     if (earlier?.node) continue
@@ -35,7 +37,7 @@ function* oldNodes(turn: Turn): Iterable<Violation> {
   for (const before of turn.before.machines) {
     const after = turn.after.machines.find(({ instanceId }) => instanceId === before.instanceId)
     if (!after?.config || !before.config || !before.isReady) continue
-    const isUpgraded = operation === 'upgrade' && before.cluster === line.cluster
+    const isUpgraded = ['up', 'upgrade'].includes(operation) && before.cluster === line.cluster
     const [was, is] = [before, after].map(({ config }) => JSON.parse(configOf(config)))
     const keys = Object.keys({ ...was, ...is }).filter((key) => was[key] !== is[key])
     if (!isUpgraded && (keys.length || before.version !== after.version))
@@ -46,6 +48,19 @@ function* oldNodes(turn: Turn): Iterable<Violation> {
     ))
       yield ['upgrade has changed a key of rke2-config without naming it', key]
   }
+}
+
+function* versionsKept({ operation, line, before, after }: Turn): Iterable<Violation> {
+  const isAsked = line.options['rke2-version'] || line.options['rke2-config']
+  if (operation !== 'up' || isAsked) return
+  const running = before.machines.flatMap(({ version }) => version ?? [])
+  for (const { name, version, instanceId } of after.machines)
+    if (
+      version &&
+      !running.includes(version) &&
+      before.machines.some((one) => one.instanceId === instanceId && one.isReady)
+    )
+      yield ['up has brought a version unasked', name]
 }
 
 function* upgraded(turn: Turn): Iterable<Violation> {
@@ -61,13 +76,13 @@ function* upgraded(turn: Turn): Iterable<Violation> {
   if (configs.size > 1) yield ['after upgrade the nodes don’t have one rke2-config', [...configs].join(', ')]
 }
 
-/** Only `scale` with a size removes machines. Otherwise those that are too many stay. */
+/** Only `up` and `scale` with a size remove machines. Otherwise those that are too many stay. */
 function* sized(turn: Turn): Iterable<Violation> {
   const { line, operation, requests } = turn
   const staying = sizeOf(own(turn, turn.before).filter(({ tags }) => !tags['rke2-action:leaving']))
   for (const [role, size] of Object.entries(sizeOf(own(turn, turn.after)))) {
     const allowed = requests[line.cluster ?? '']?.settings[role]
-    const least = operation === 'scale' && role in settingsIn(line) ? {} : countsIn(staying[role] ?? '0')
+    const least = role in settingsIn(line) ? {} : countsIn(staying[role] ?? '0')
     const fits = (wanted: Record<string, number>, shown = countsIn(size)) =>
       Object.keys({ ...wanted, ...shown, ...least }).every(
         (group) => (shown[group] ?? 0) === Math.max(wanted[group] ?? 0, least[group] ?? 0),
@@ -88,6 +103,7 @@ export const settingsKept: Invariant = function* (turn) {
   const { operation, before, after, line } = turn
   yield* newNodes(turn)
   yield* oldNodes(turn)
+  yield* versionsKept(turn)
   const hasBalancer = ({ resources }) =>
     resources.some((one) => one.cluster === line.cluster && one.kind === 'load-balancer')
   if (!hasBalancer(before) && hasBalancer(after)) yield* compare(turn, 'the cluster', { balancer: 'nlb' })

@@ -31,6 +31,21 @@ export const changeScripts: Scripts = {
     },
     { absent: [] },
   ),
+  'edit-config'({ machine, settings }) {
+    editConfig(machine.disk, settings)
+    return {}
+  },
+  'relabel-nodes': withApi(({ nodes }, { settings }) => {
+    const [wanted, former] = [JSON.parse(settings['WANTED'] ?? ''), JSON.parse(settings['FORMER'] ?? '')]
+    const keyOf = (item: string) => item.replace(/=[^:]*/, '')
+    for (const name of wordsOf(settings['NAMES']))
+      for (const kind of ['labels', 'taints'] as const) {
+        const items = nodes[name]?.[kind] ?? []
+        const ours = [...former[kind], ...wanted[kind]].map(keyOf)
+        items.splice(0, items.length, ...items.filter((item) => !ours.includes(keyOf(item))), ...wanted[kind])
+      }
+    return { missing: '' }
+  }, {}),
   'delete-nodes': withApi(
     (datastore, { settings }) => {
       const deleted = wordsOf(settings['NAMES']).filter((name) => datastore.nodes[name])

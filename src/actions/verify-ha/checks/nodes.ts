@@ -147,7 +147,7 @@ const REMEDIES = {
   describeUnready: () =>
     'Run kubectl describe node NAME to see why. A node is not Ready until Cilium runs on it.',
   label: () =>
-    'Set it with kubectl label node or kubectl taint node. Labels and taints are only applied when a node joins.',
+    `If the setting has changed, run ${step('cluster')}. Otherwise, restore it with kubectl label node or kubectl taint node.`,
   joinAgents: () => `Run ${step('join-agents')} again to set the agents’ role label.`,
   describe: () => 'Run kubectl describe node NAME for details.',
 } satisfies Record<string, (names: string[]) => string>

@@ -164,9 +164,10 @@ function describePass(report: Report): string {
  * nothing about the cluster's present health, which that measurement doesn't show.
  */
 function conclusionOfChange(findings: readonly Finding[], topology: Report['topology']): string | undefined {
-  const change = findings.find((finding) => finding.change)
+  // No stage of a change follows one that has failed.
+  const change = findings.findLast((finding) => finding.change)
   if (!change || change.undecided) return undefined
-  const others = findings.filter((finding) => finding !== change)
+  const others = findings.filter((finding) => !finding.change)
   if (change.status !== 'fail') {
     if (others.length) return undefined
     return change.name === 'scale'

@@ -4,6 +4,7 @@ source lib/edit-config.sh
 source lib/install.sh
 source lib/ownership.sh
 source lib/prepare-machine.sh
+source lib/registries.sh
 source lib/unit.sh
 : "${UNIT:?}" "${ORDER:?}" "${KEYS?}" "${CONFIG?}" "${LEAVE?}"
 
@@ -14,6 +15,10 @@ if [ "$(cat "$order_file" 2>/dev/null)" != "$ORDER" ]; then
   # Prepare first, so that a machine that can't be prepared keeps the settings that it can start with.
   prepare_machine "$UNIT"
   edit_config
+  if [ -n "${REGISTRIES:-}" ]; then
+    write_registries
+    mv "$REGISTRIES_FILE.new" "$REGISTRIES_FILE"
+  fi
   printf '%s' "$ORDER" >"$order_file"
   restart_rke2 "$UNIT" "$LEAVE"
 fi

@@ -1,6 +1,7 @@
 # Functions that write RKE2's configuration and start its unit. The token is put together on the node, from the hash of the cluster's CA and a
 # secret that the node reads from Parameter Store with its own role. It never appears on a command line.
 source lib/parameter-store.sh
+source lib/registries.sh
 : "${NODES:?}" "${CONFIG?}" "${TOKEN_PARAMETER:?}" "${AWS_SSM_INSTANCE_ID:?}"
 
 # NODES has one line per target of this command: `instance-id name address zone`. Machines outside AWS have no zone.
@@ -20,15 +21,7 @@ provider_id() {
   fi
 }
 
-# RKE2 only reads this file when it starts.
-REGISTRIES_FILE=$(dirname "$CONFIG_FILE")/registries.yaml
-
-# These functions write to FILE.new. place_config gives the files their names.
-write_registries() {
-  rm -f "$REGISTRIES_FILE.new"
-  if [ -n "${REGISTRIES:-}" ]; then printf '%s\n' "${REGISTRIES%$'\n'}" >"$REGISTRIES_FILE.new"; fi
-}
-
+# Writes to FILE.new. place_config gives the files their names.
 write_config() {
   local name address zone secret agent_secret user=server
   read -r name address zone <<<"$(own_line)"

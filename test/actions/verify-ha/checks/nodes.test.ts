@@ -22,7 +22,7 @@ const nodes = (groups?: ProbedNodeGroup[], machines = aCluster(3, 3), wanted?: M
   evaluateNodes(cluster(groups), machines, { expected: marked(machines), wanted })
 const agents = group('agent', 3)
 test.each<[string, Partial<ProbedNodeGroup>, RegExp]>([
-  ['a label that speaks of a role', { lacks: [0] }, /^Set it with kubectl label node/],
+  ['a label that speaks of a role', { lacks: [0] }, /restore it with kubectl label node/],
   ['a taint', { lacks: [2] }, /kubectl taint node/],
   ['a role', { roles: [] }, /join-agents again/],
   // join-agents does not take it away.

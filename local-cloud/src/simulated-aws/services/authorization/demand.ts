@@ -37,3 +37,7 @@ export function requestTags(
   const values = tags.map(({ Key = '', Value = '' }) => [`aws:requesttag/${Key}`.toLowerCase(), [Value]])
   return { ...Object.fromEntries(values), 'aws:tagkeys': tags.map(({ Key = '' }) => Key) }
 }
+
+/** The keys of a call that removes tags. */
+export const removedTags = (keys: readonly string[] | undefined): ConditionKeys =>
+  keys?.length ? { 'aws:tagkeys': [...keys] } : {}

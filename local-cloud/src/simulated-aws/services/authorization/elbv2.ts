@@ -4,11 +4,20 @@ import type {
   CreateListenerInput,
   CreateLoadBalancerInput,
   CreateTargetGroupInput,
+  RemoveTagsInput,
   Tag,
 } from '@aws-sdk/client-elastic-load-balancing-v2'
 import type { ConditionKeys } from '../../world/policy-condition.ts'
 import type { World } from '../../world/world.ts'
-import { anyResource, type Demand, type Rule, type Rules, requestTags, resourceTags } from './demand.ts'
+import {
+  anyResource,
+  type Demand,
+  type Rule,
+  type Rules,
+  removedTags,
+  requestTags,
+  resourceTags,
+} from './demand.ts'
 import { existingResource as inEc2 } from './ec2-demands.ts'
 import { linkedRole } from './iam.ts'
 
@@ -122,4 +131,6 @@ export const elbv2Rules: Rules = {
   DeleteListener: (world, { ListenerArn: arn = '' }) => [existingResource(world, arn)],
   AddTags: (world, { ResourceArns: arns = [], Tags: tags }: AddTagsInput) =>
     arns.map((arn) => existingResource(world, arn, requestTags(tags))),
+  RemoveTags: (world, { ResourceArns: arns = [], TagKeys: keys }: RemoveTagsInput) =>
+    arns.map((arn) => existingResource(world, arn, removedTags(keys))),
 }

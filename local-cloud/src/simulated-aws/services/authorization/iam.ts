@@ -1,7 +1,15 @@
-import type { Tag } from '@aws-sdk/client-iam'
+import type { Tag, UntagInstanceProfileRequest, UntagRoleRequest } from '@aws-sdk/client-iam'
 import type { ConditionKeys } from '../../world/policy-condition.ts'
 import type { World } from '../../world/world.ts'
-import { anyResource, type Demand, type Rule, type Rules, requestTags, resourceTags } from './demand.ts'
+import {
+  anyResource,
+  type Demand,
+  type Rule,
+  type Rules,
+  removedTags,
+  requestTags,
+  resourceTags,
+} from './demand.ts'
 
 interface RoleInput {
   RoleName?: string
@@ -113,6 +121,9 @@ export const iamRules: Rules = {
   GetRole: ofRole,
   DeleteRole: ofRole,
   TagRole: (world, { RoleName = '', Tags }: RoleInput) => [role(world, RoleName, requestTags(Tags))],
+  UntagRole: (world, { RoleName = '', TagKeys }: UntagRoleRequest) => [
+    role(world, RoleName, removedTags(TagKeys)),
+  ],
   ListRoleTags: ofRole,
   PutRolePolicy: ofRole,
   GetRolePolicy: ofRole,
@@ -130,6 +141,10 @@ export const iamRules: Rules = {
   ],
   RemoveRoleFromInstanceProfile: ofProfile,
   ListInstanceProfilesForRole: ofRole,
+  UntagInstanceProfile: (world, { InstanceProfileName: name = '', TagKeys }: UntagInstanceProfileRequest) => {
+    const { resource, keys } = profile(world, name)
+    return [{ resource, keys: { ...keys, ...removedTags(TagKeys) } }]
+  },
   TagInstanceProfile: (world, { InstanceProfileName: name = '', Tags }: ProfileInput) => {
     const { resource, keys } = profile(world, name)
     return [{ resource, keys: { ...keys, ...requestTags(Tags) } }]

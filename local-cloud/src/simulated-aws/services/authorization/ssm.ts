@@ -7,7 +7,15 @@ import type {
 } from '@aws-sdk/client-ssm'
 import type { ConditionKeys } from '../../world/policy-condition.ts'
 import type { World } from '../../world/world.ts'
-import { anyResource, type Demand, type Rule, type Rules, requestTags, resourceTags } from './demand.ts'
+import {
+  anyResource,
+  type Demand,
+  type Rule,
+  type Rules,
+  removedTags,
+  requestTags,
+  resourceTags,
+} from './demand.ts'
 
 function parameter(world: World, name: string, keys: ConditionKeys = {}): Demand {
   // AWS's public parameters have no account id.
@@ -85,11 +93,15 @@ const ofParameters: Rule = (world, { Names: names = [] }: { Names?: string[] }) 
   names.map((name) => parameter(world, name))
 
 /** The tagged resource: a parameter, or another SSM resource given by type and id. */
-const ofTagged: Rule = (world, { ResourceType: type = '', ResourceId: id = '', Tags: tags }) => {
-  if (type === 'Parameter') return [parameter(world, id, requestTags(tags))]
+const ofTagged: Rule = (
+  world,
+  { ResourceType: type = '', ResourceId: id = '', Tags: tags, TagKeys: keys },
+) => {
+  const ofRequest = { ...requestTags(tags), ...removedTags(keys) }
+  if (type === 'Parameter') return [parameter(world, id, ofRequest)]
   const kind = type.replace(/(?<=[a-z])(?=[A-Z])/g, '-').toLowerCase()
   const resource = `arn:aws:ssm:${world.region}:${world.account}:${kind}/${id}`
-  return [{ resource, keys: { ...requestTags(tags), ...resourceTags(world.tags.get(id), 'ssm') } }]
+  return [{ resource, keys: { ...ofRequest, ...resourceTags(world.tags.get(id), 'ssm') } }]
 }
 
 /** Channels have no resource-level permissions. A token proves which channel the caller may open. */
@@ -117,5 +129,6 @@ export const ssmRules: Rules = {
   DeleteParameter: ofParameter,
   DeleteParameters: ofParameters,
   AddTagsToResource: ofTagged,
+  RemoveTagsFromResource: ofTagged,
   ListTagsForResource: ofTagged,
 }

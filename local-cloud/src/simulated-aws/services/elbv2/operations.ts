@@ -82,5 +82,6 @@ export const elbv2Operations: Readonly<Record<string, Operation>> = {
   DeregisterTargets: operation(targets.deregisterTargets, ['TargetGroupArn', 'Targets']),
   DescribeTargetHealth: operation(targets.describeTargetHealth, ['TargetGroupArn', 'Targets']),
   AddTags: operation(tags.addTags, ['ResourceArns', 'Tags']),
+  RemoveTags: operation(tags.untagResources, ['ResourceArns', 'TagKeys']),
   DescribeTags: operation(tags.describeTags, ['ResourceArns']),
 }

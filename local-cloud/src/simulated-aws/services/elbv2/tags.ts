@@ -1,7 +1,13 @@
-import type { AddTagsInput, DescribeTagsInput, Tag } from '@aws-sdk/client-elastic-load-balancing-v2'
+import type {
+  AddTagsInput,
+  DescribeTagsInput,
+  RemoveTagsInput,
+  Tag,
+} from '@aws-sdk/client-elastic-load-balancing-v2'
 import { AwsFault } from '../../wire/service.ts'
 import type { World } from '../../world/world.ts'
 import type { Cloud } from '../cloud.ts'
+import { removeTags } from '../remove-tags.ts'
 import { balancerByArn, groupByArn, listenerByArn } from './find.ts'
 
 const MOST_TAGS = 50
@@ -32,6 +38,15 @@ export function addTags({ world }: Cloud, { ResourceArns: arns = [], Tags: tags 
   if (arns.length > 1) throw new AwsFault('ValidationError', 'Only one resource can be tagged at a time')
   for (const arn of arns) checkResourcesExist(world, arn)
   for (const arn of arns) tagResource(world, arn, tags)
+  return {}
+}
+
+export function untagResources(
+  { world }: Cloud,
+  { ResourceArns: arns = [], TagKeys: keys }: RemoveTagsInput,
+) {
+  for (const arn of arns) checkResourcesExist(world, arn)
+  for (const arn of arns) removeTags(world, arn, keys)
   return {}
 }
 

@@ -8,12 +8,14 @@ import type {
   ListInstanceProfilesRequest,
   RemoveRoleFromInstanceProfileRequest,
   TagInstanceProfileRequest,
+  UntagInstanceProfileRequest,
 } from '@aws-sdk/client-iam'
 import { AwsFault } from '../../wire/service.ts'
 import type { InstanceProfile } from '../../world/role.ts'
 import type { World } from '../../world/world.ts'
 import type { Cloud } from '../cloud.ts'
 import { paginate } from '../paginate.ts'
+import { removeIamTags } from '../remove-tags.ts'
 import { arnOf, checkNameIsFree, checkQuota, profileNamed, roleNamed, uniqueId } from './find.ts'
 import { roleView } from './roles.ts'
 import { entityTags, tagEntity } from './tags.ts'
@@ -108,6 +110,10 @@ function listPage(
 
 export function tagInstanceProfile({ world }: Cloud, input: TagInstanceProfileRequest): void {
   tagEntity(world, profileNamed(world, input.InstanceProfileName).arn, input.Tags)
+}
+
+export function untagInstanceProfile({ world }: Cloud, input: UntagInstanceProfileRequest): void {
+  removeIamTags(world, profileNamed(world, input.InstanceProfileName).arn, input.TagKeys)
 }
 
 function profileView(world: World, profile: InstanceProfile): InstanceProfileView {

@@ -23,6 +23,7 @@ export const iamOperations: Readonly<Record<string, Operation>> = {
   DeleteRole: operation(roles.deleteRole, ['RoleName']),
   ListRoles: operation(roles.listRoles, ['PathPrefix', 'Marker', 'MaxItems']),
   TagRole: operation(roles.tagRole, ['RoleName', 'Tags']),
+  UntagRole: operation(roles.untagRole, ['RoleName', 'TagKeys']),
   ListRoleTags: operation(roles.listRoleTags, ['RoleName', 'MaxItems']),
   PutRolePolicy: operation(policies.putRolePolicy, ['RoleName', 'PolicyName', 'PolicyDocument']),
   GetRolePolicy: operation(policies.getRolePolicy, ['RoleName', 'PolicyName']),
@@ -67,4 +68,5 @@ export const iamOperations: Readonly<Record<string, Operation>> = {
     'MaxItems',
   ]),
   TagInstanceProfile: operation(profiles.tagInstanceProfile, ['InstanceProfileName', 'Tags']),
+  UntagInstanceProfile: operation(profiles.untagInstanceProfile, ['InstanceProfileName', 'TagKeys']),
 }

@@ -6,6 +6,7 @@ import type {
   ListRoleTagsRequest,
   Role as RoleView,
   TagRoleRequest,
+  UntagRoleRequest,
 } from '@aws-sdk/client-iam'
 import { AwsFault } from '../../wire/service.ts'
 import { managedPolicy } from '../../world/customer-policy.ts'
@@ -13,6 +14,7 @@ import type { Role } from '../../world/role.ts'
 import type { World } from '../../world/world.ts'
 import type { Cloud } from '../cloud.ts'
 import { paginate } from '../paginate.ts'
+import { removeIamTags } from '../remove-tags.ts'
 import { arnOf, checkNameIsFree, checkQuota, roleNamed, uniqueId } from './find.ts'
 import { readPolicy } from './policy-document.ts'
 import { entityTags, tagEntity } from './tags.ts'
@@ -81,6 +83,10 @@ export function listRoles({ world }: Cloud, input: ListRolesRequest) {
 
 export function tagRole({ world }: Cloud, { RoleName: name, Tags: tags }: TagRoleRequest): void {
   tagEntity(world, roleNamed(world, name).arn, tags)
+}
+
+export function untagRole({ world }: Cloud, { RoleName: name, TagKeys: keys }: UntagRoleRequest): void {
+  removeIamTags(world, roleNamed(world, name).arn, keys)
 }
 
 export const listRoleTags = ({ world }: Cloud, { RoleName: name }: ListRoleTagsRequest) => ({

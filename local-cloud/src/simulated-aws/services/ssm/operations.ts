@@ -81,6 +81,7 @@ export const ssmOperations: Readonly<Record<string, Operation>> = {
     'NextToken',
     'ParameterFilters',
   ]),
+  RemoveTagsFromResource: operation(tags.removeTagsFromResource, ['ResourceType', 'ResourceId', 'TagKeys']),
   AddTagsToResource: operation(tags.addTagsToResource, ['ResourceType', 'ResourceId', 'Tags']),
   ListTagsForResource: operation(tags.listTagsForResource, ['ResourceType', 'ResourceId']),
 }

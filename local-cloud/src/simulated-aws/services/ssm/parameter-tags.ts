@@ -1,7 +1,13 @@
-import type { AddTagsToResourceRequest, ListTagsForResourceRequest, Tag } from '@aws-sdk/client-ssm'
+import type {
+  AddTagsToResourceRequest,
+  ListTagsForResourceRequest,
+  RemoveTagsFromResourceRequest,
+  Tag,
+} from '@aws-sdk/client-ssm'
 import { AwsFault } from '../../wire/service.ts'
 import type { World } from '../../world/world.ts'
 import type { Cloud } from '../cloud.ts'
+import { removeTags } from '../remove-tags.ts'
 import { storedParameter } from './parameter-lookup.ts'
 
 const MOST_TAGS = 50
@@ -42,6 +48,11 @@ function taggedKey(world: World, { ResourceType: type, ResourceId: id = '' }: Re
 
 export function addTagsToResource({ world }: Cloud, input: AddTagsToResourceRequest) {
   tagResource(world, taggedKey(world, input), input.Tags ?? [])
+  return {}
+}
+
+export function removeTagsFromResource({ world }: Cloud, input: RemoveTagsFromResourceRequest) {
+  removeTags(world, taggedKey(world, input), input.TagKeys)
   return {}
 }
 
