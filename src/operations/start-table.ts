@@ -155,26 +155,27 @@ export const START_TABLE: readonly (StartRow | StartGroup)[] = [
     when: ['plain', 'restore'],
     rows: [
       {
-        name: 'finish-removals',
-        description: 'removes the nodes that an interrupted `scale` was removing',
+        name: 'servers',
+        description: 'joins the other servers',
         after: [],
         action: 'join-servers',
         isCore: true,
-        phase: () => finishRemovals,
+        phase: () => joinServers,
       },
+      // A machine leaves only while all other servers are healthy.
       {
-        name: 'servers',
-        description: 'joins the other servers',
-        after: ['finish-removals'],
+        name: 'finish-removals',
+        description: 'removes the nodes that an interrupted run was removing',
+        after: ['servers'],
         action: 'join-servers',
         isCore: true,
-        phase: () => joinServers,
+        phase: () => finishRemovals,
       },
       // Agents need only one API server, and Cilium rolls out to each as it registers.
       {
         name: 'agents',
         description: 'joins the agents',
-        after: ['finish-removals'],
+        after: [],
         action: 'join-agents',
         needsPods: true,
         isCore: true,
@@ -183,7 +184,7 @@ export const START_TABLE: readonly (StartRow | StartGroup)[] = [
       {
         name: 'uncordon',
         description: 'uncordons the nodes that an interrupted `scale` or `upgrade` had cordoned',
-        after: ['servers'],
+        after: ['finish-removals'],
         action: 'join-servers',
         needsPods: true,
         isCore: true,
@@ -192,7 +193,7 @@ export const START_TABLE: readonly (StartRow | StartGroup)[] = [
       {
         name: 'cilium',
         description: 'applies Cilium’s values, and waits for the rollout',
-        after: ['servers'],
+        after: ['finish-removals'],
         action: 'install-cilium',
         needsPods: true,
         isCore: true,

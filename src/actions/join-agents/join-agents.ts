@@ -18,7 +18,9 @@ import { agentGroups } from '../../settings/values/agent-groups.ts'
 export const joinAgents: Phase = {
   name: 'join-agents',
   async run(context) {
-    const { servers, agents } = await settledNodes(context, ['server', 'agent'])
+    const all = await settledNodes(context, ['server', 'agent'])
+    const servers = all.servers.filter(({ leaving }) => !leaving)
+    const agents = all.agents.filter(({ leaving }) => !leaving)
     if (!servers.length) throw noMachines(context.spec.clusterName)
     if (!agents.length) return context.log.info('the cluster has no agents', DETAIL)
     warnAboutTaints(context)

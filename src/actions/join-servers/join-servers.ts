@@ -51,7 +51,10 @@ export const joinServers: Phase = {
     const plan = joinPlan(states, stopped, context.spec.join)
     if ('error' in plan) throw new UserError(plan.error, { code: 'servers-cannot-join', hint: plan.hint })
     await restart(context, plan.start)
-    const lost = await findLostMembers(context, plan.remove, { servers, states })
+    const unknown = plan.remove.filter(
+      ({ address }) => !all.some((one) => one.leaving && one.privateIp === address),
+    )
+    const lost = await findLostMembers(context, unknown, { servers, states })
     for (const member of lost) await removeStaleMember(context, plan.readyServer, member)
     if (plan.waves.length) {
       if (probed.some(({ empty }) => empty)) assertLaunchable(context)

@@ -53,7 +53,7 @@ export const lackedSettings = (outdated: OutdatedMachines): string[] =>
 /** Stands for the hash of an image that a newer one of the same name has superseded. */
 const SUPERSEDED = 'superseded'
 
-/** The parts of the record that order a run to replace these machines, whose image is out of date. */
+/** Returns the record with an order to replace these machines, because their image is out of date. */
 export function withOutdatedImages(record: AppliedRecord, nodes: readonly ClusterNode[]): AppliedRecord {
   const { outdated = [], ordered = [] } = record
   return {

@@ -57,6 +57,21 @@ test.each(['SendCommand join-agent', 'SendCommand drain-node', 'TerminateInstanc
   },
 )
 
+test('a server that is lost while another one is leaving is replaced before that one goes', async () => {
+  const { merge, run, wait, ok, machines, lose } = await inGit()
+  const line = `up ${merge({ 'server-instance-type': 'm7i.large' })} --checks nodes`
+  await run(line, { signal: 'SIGKILL', at: /SendCommand leave-etcd/ })
+  const servers = () => machines().filter(({ role }) => role === 'server')
+  const lost = servers().find(({ tags, type }) => !tags['rke2-action:leaving'] && type === 't3.large')
+  await lose(lost.name)
+  await wait('10m')
+  const { text } = await ok('up shop --checks nodes')
+  expect(servers().map(({ type, members }) => [type, members.length])).toEqual(
+    new Array(3).fill(['m7i.large', 3]),
+  )
+  expect(text).not.toContain('not the tags of this cluster')
+})
+
 test('a machine that somebody has resized stays in a repair, and is replaced if the run names a type', async () => {
   const { ok, machines, world } = await running()
   const [{ instanceId }] = machines()
