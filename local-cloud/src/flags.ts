@@ -10,6 +10,7 @@ export const HELP = `The local cloud: AWS's APIs on loopback, with real sandboxe
 
   node index.js start [--port N] [--speed N] [--region NAME] [--state DIR] [--ssm-agent DIR]
                       [--control-plane auto|light|upstream] [--kubernetes DIR] [--iam-policy FILE]
+                      [--org-policy FILE]
                       [--rke2 [VERSION|CHANNEL|DIR|URL] [--channel-url URL] [--artifact-url URL]] [--stop-with-stdin]
                       [--fault NAME] [--faults FILE] [--fault-seed N] [--throttling off|aws] [--topology cloud|datacenter|edge]
                       [--account established|new] [--rke2-version VERSION] [--internet]
@@ -44,6 +45,7 @@ export const HELP = `The local cloud: AWS's APIs on loopback, with real sandboxe
       --kubernetes       directory with these three programs
       --rke2-version     the version or channel whose programs are downloaded, default ${DEFAULT_MINOR}
       --iam-policy       IAM policy for the announced access key, such as policies/deploy.json; default: everything is allowed
+      --org-policy       service control policy, which limits every caller; default: none
       --account          new: apply AWS's restrictions for new accounts on the free plan, on load balancers, most instance types,
                          and the first launches; default established
       --fault            fault to inject, NAME[=COUNT][@SEED], can be repeated: throttle:RunInstances=3
@@ -90,6 +92,7 @@ const Flags = z.object({
   fault: z.array(z.string()).default([]),
   faults: z.string().optional(),
   'iam-policy': z.string().optional(),
+  'org-policy': z.string().optional(),
   'fault-seed': z.string().optional(),
   throttling: z.string().optional(),
   account: z.enum(ACCOUNTS).default('established'),
@@ -133,6 +136,7 @@ export function readFlags(args: string[]): Flags {
         'channel-url': text,
         'artifact-url': text,
         'iam-policy': text,
+        'org-policy': text,
         faults: text,
         'fault-seed': text,
         throttling: text,

@@ -64,7 +64,8 @@ async function startWith(flags: Flags): Promise<void> {
   const { port, speed, region, state: base = defaultBase(process.env), internet: hasUplink } = flags
   const faults = await readFaults(flags)
   const ssmAgent = await findSsmAgent(flags['ssm-agent'])
-  const userPolicy = await iamPolicy(flags['iam-policy'])
+  const userPolicy = await iamPolicy(flags['iam-policy'], '--iam-policy')
+  const orgPolicy = await iamPolicy(flags['org-policy'], '--org-policy')
   // What this user can't do is found before any download. A published release is real; a directory may hold a simulated one.
   const downloads = await downloadsRelease(flags)
   const local = downloads ? undefined : await openRelease(flags)
@@ -94,6 +95,7 @@ async function startWith(flags: Flags): Promise<void> {
     ssmAgent,
     faults,
     userPolicy,
+    orgPolicy,
     isNewAccount: flags.account === 'new',
     realCluster: flags['real-cluster'],
   })
@@ -235,10 +237,10 @@ async function findSsmAgent(directory: string | undefined): Promise<string> {
 }
 
 /** Reads the IAM policy. The parser is loaded on demand. @throws UserError */
-async function iamPolicy(file: string | undefined): Promise<string | undefined> {
+async function iamPolicy(file: string | undefined, flag: string): Promise<string | undefined> {
   if (file === undefined) return undefined
   const { readIamPolicy } = await import('./simulated-aws/read-iam-policy.ts')
-  return readIamPolicy(file)
+  return readIamPolicy(file, flag)
 }
 
 // The terminal may close, and `| head` ends after the line that says that it is ready.

@@ -54,6 +54,7 @@ const Settings = z.object({
   userNamespace: z.boolean(),
   faults: faultSettings,
   userPolicy: policySchema.optional(),
+  orgPolicy: policySchema.optional(),
   isNewAccount: z.boolean(),
   hasUplink: z.boolean(),
   disks: diskPlan.optional(),
@@ -140,6 +141,7 @@ export async function runCloud(program: string, settings: string): Promise<void>
     signal: new AbortController().signal,
     throttles: faults.throttling === 'aws',
     userPolicy: given.userPolicy,
+    orgPolicy: given.orgPolicy,
     isNewAccount: given.isNewAccount,
     onFault: (fault) => console.error(formatFault(fault)),
   })

@@ -53,6 +53,7 @@ export interface StartOptions {
   faults: FaultSettings
   /** IAM policy, as JSON text, that applies to calls with the announced key. */
   userPolicy: string | undefined
+  orgPolicy?: string | undefined
   /** Whether AWS refuses what it refuses to new accounts. */
   isNewAccount: boolean
   /** What the errors of the simulated RKE2 name as the way to a real RKE2. */
@@ -133,6 +134,7 @@ function launch(options: StartOptions, access: NamespaceAccess, state: string): 
     userNamespace: !root,
     faults,
     userPolicy: options.userPolicy,
+    orgPolicy: options.orgPolicy,
     isNewAccount: options.isNewAccount,
     hasUplink: options.hasUplink,
     disks: options.disks,

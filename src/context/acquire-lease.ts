@@ -9,7 +9,9 @@ import {
 } from '../decisions/state/lease.ts'
 import { names } from '../decisions/state/names.ts'
 import { type Tags, tagKeys, timeTag } from '../decisions/state/tags.ts'
+import { inheritTags } from '../decisions/state/user-tags.ts'
 import type { AwsClients } from '../platform/aws/clients.ts'
+import { findUserTags } from '../platform/aws/find-user-tags.ts'
 import { createLease, deleteLeases, readLeases } from '../platform/aws/leases.ts'
 import { isSkipped } from '../platform/aws/outages.ts'
 import { isByHand, type RunIdentity } from '../platform/github/run-identity.ts'
@@ -22,9 +24,9 @@ import { type Waiter, waitFor } from '../runtime/wait-for.ts'
 
 export interface LeaseContext extends Waiter {
   readonly cluster: string
-  readonly aws: Pick<AwsClients, 'ssm' | 'policy'>
+  readonly aws: AwsClients
   readonly run: RunIdentity
-  /** The user's tags. A company's policy may require them on every parameter. */
+  /** The tags that the user has given to this run. A company's policy may require tags on every parameter. */
   readonly tags?: Tags
 }
 
@@ -110,13 +112,14 @@ async function tryAcquire(
       outlivesJobs,
       ...more,
     })
-  const leases = await readLeases(aws.ssm, cluster)
+  const [leases, inherited] = await Promise.all([readLeases(aws.ssm, cluster), findUserTags(aws, cluster)])
   const holder = findBlocking(leases)
   if (holder) return { holder }
   const number = (leases.at(-1)?.number ?? 0) + 1
   const text = { ...textOf(context), ...(shared && { shared }) }
+  const tags = { ...inheritTags(inherited, context.tags), ...ownTags(context) }
   // Another run was quicker: the next attempt sees its lease, once that is listed.
-  if (!(await createLease(aws.ssm, cluster, { number, text, tags: tagsOf(context) }))) return undefined
+  if (!(await createLease(aws.ssm, cluster, { number, text, tags }))) return undefined
   const others = (await readLeases(aws.ssm, cluster)).filter((one) => one.number !== number)
   // The first list may have been outdated, and after an outage the holder of an expired lease may just have renewed it.
   const listedAt = Math.max(...leases.map(({ writtenAt }) => writtenAt))
@@ -141,8 +144,7 @@ const textOf = ({ run, clock }: LeaseContext): LeaseText => ({
 })
 
 /** A sweep uses the latest expiry of all tagged resources, so a lease must not extend it. */
-const tagsOf = ({ cluster, run, clock, tags }: LeaseContext) => ({
-  ...tags,
+const ownTags = ({ cluster, run, clock }: LeaseContext) => ({
   [tagKeys.cluster]: cluster,
   [tagKeys.expiresAt]: timeTag(clock.now() + WORKING_SECONDS * 1000),
   [tagKeys.run]: run.id,

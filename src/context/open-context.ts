@@ -1,4 +1,5 @@
 import { clusterNodes } from '../decisions/state/nodes.ts'
+import { optional } from '../platform/aws/call-options.ts'
 import { type AwsClients, awsClients } from '../platform/aws/clients.ts'
 import { currentCloud } from '../platform/aws/cloud.ts'
 import { credentialHint, regionHint } from '../platform/aws/credential-hints.ts'
@@ -13,7 +14,7 @@ import { ssmRunner } from '../platform/nodes/ssm-runner.ts'
 import type { Clock } from '../runtime/clock.ts'
 import type { ActionIo } from '../runtime/define-action.ts'
 import { UserError } from '../runtime/errors.ts'
-import { DETAIL } from '../runtime/events.ts'
+import { DETAIL, OUTCOME } from '../runtime/events.ts'
 import { shareCalls } from '../runtime/share-calls.ts'
 import type { ClusterSpec } from '../settings/table/spec.ts'
 import type { ClusterRef, Context } from './context.ts'
@@ -91,12 +92,26 @@ export async function clusterPlace({ aws, spec }: Pick<Context, 'aws' | 'spec'>)
 }
 
 /** Logs the AWS identity of the run, before it changes anything. @throws UserError when AWS rejects the credentials */
-export async function reportCaller({ aws, log }: Pick<Context, 'aws' | 'log'>): Promise<void> {
+export async function reportCaller(
+  { aws, log }: Pick<Context, 'aws' | 'log'>,
+  event = DETAIL,
+): Promise<void> {
   const identity = await callerIdentity(aws.sts)
   const instance = instanceOf(identity)
-  if (instance === undefined) log.info(`AWS account ${identity.account}, as ${identity.arn}`, DETAIL)
-  else
+  log.info(`AWS account ${identity.account} in ${aws.region}, as ${identity.arn}`, event)
+  if (instance !== undefined)
     log.warning(
       `no AWS credentials are set, so this run uses the role of this machine, ${instance}: ${identity.arn}. To use another role: ${credentialHint('missing', process.env)}`,
     )
 }
+
+/** Names the account and the region for a person who is about to delete something. Never throws, and waits for no outage. */
+export const describeAccount = (aws: AwsClients): Promise<string> =>
+  callerIdentity(optional(aws.sts)).then(
+    ({ account }) => `AWS account ${account} in ${aws.region}`,
+    () => `an unknown AWS account in ${aws.region}`,
+  )
+
+/** Logs what `describeAccount` says. */
+export const reportAccount = async ({ aws, log }: Pick<Context, 'aws' | 'log'>): Promise<void> =>
+  log.info(await describeAccount(aws), OUTCOME)

@@ -12,6 +12,7 @@ import {
 } from '../decisions/state/tags.ts'
 import { inheritTags, userTags } from '../decisions/state/user-tags.ts'
 import { ignoreErrors } from '../platform/aws/errors.ts'
+import { findStackTags } from '../platform/aws/find-setup.ts'
 import { findRole } from '../platform/aws/roles.ts'
 import { findSecurityGroups } from '../platform/aws/security-groups.ts'
 import { tagsOf } from '../platform/aws/tag-list.ts'
@@ -35,8 +36,9 @@ export async function readOwnership(
   const tags = await fetchFirstTags(aws, spec.clusterName)
   const { [tagKeys.run]: id = run.id, [tagKeys.repository]: repository = run.repository } = tags
   const expiresAt = timeOfTag(tags[tagKeys.expiresAt])
-  // The user's tags are inherited, so that later steps need no `tags` input.
-  const customTags = inheritTags(tags, userTags(spec.tags))
+  // The user's tags are inherited, so that later steps need no `tags` input. The first resource gets those that `setup` was given.
+  const inherited = Object.keys(tags).length ? tags : await findStackTags(aws)
+  const customTags = inheritTags(inherited, userTags(spec.tags))
   const owner = { cluster: spec.clusterName, run: id, repository, customTags }
   if (!Number.isNaN(expiresAt)) return { ...owner, expiresAt }
   return { ...owner, expiresAt: known.expiresAt ?? (view?.expiresAt || fallbackExpiry(context, view)) }

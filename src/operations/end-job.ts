@@ -18,7 +18,7 @@ import { explainFailure } from '../features/diagnosis/explain-failure.ts'
 import { stopHeartbeat, stopRecorders } from '../features/diagnosis/recording.ts'
 import { hold } from '../phases/lifetime/hold.ts'
 import { renewNow } from '../platform/aws/account.ts'
-import { type AwsClients, awsClients } from '../platform/aws/clients.ts'
+import { awsClients } from '../platform/aws/clients.ts'
 import { currentCloud } from '../platform/aws/cloud.ts'
 import { credentialFault } from '../platform/aws/errors.ts'
 import { callerIdentity } from '../platform/aws/identity.ts'
@@ -240,7 +240,7 @@ const jobStatusOf = (env: ActionIo['env']): string => readInputs(z.object(jobSta
 export function leaseContext(
   spec: ClusterRef & Partial<Pick<ClusterSpec, 'awsRegion' | 'tags' | 'timeout'> & Pick<JobRecord, 'job'>>,
   io: ActionIo,
-): LeaseContext & { readonly aws: AwsClients } {
+): LeaseContext {
   const account = openAccount(spec.awsRegion, io, { timeout: spec.timeout })
   return {
     ...account,

@@ -4,7 +4,7 @@ import { endVerification, readPending } from '../actions/verify-ha/verify-cluste
 import { endStart, verifyRun } from '../actions/verify-ha/verify-run.ts'
 import { assertOwner } from '../context/assert-owner.ts'
 import type { Context, OpenedContext, ResolvedContext } from '../context/context.ts'
-import { openContext } from '../context/open-context.ts'
+import { openContext, reportAccount } from '../context/open-context.ts'
 import { ownership } from '../context/ownership.ts'
 import { runPhases, runSteps } from '../context/phase.ts'
 import { withRunningVersions } from '../context/running-versions.ts'
@@ -22,7 +22,7 @@ import { callerIdentity } from '../platform/aws/identity.ts'
 import { expectDeletion } from '../platform/github/job-deletions.ts'
 import type { JobRecord } from '../platform/github/job-files.ts'
 import { noteUse } from '../platform/github/job-records.ts'
-import { hasIdentityToken, jobRoleOf } from '../platform/github/renew-credentials.ts'
+import { findJobRole, hasIdentityToken } from '../platform/github/renew-credentials.ts'
 import { runUrl } from '../platform/github/run-url.ts'
 import { deferAbort } from '../runtime/defer-abort.ts'
 import type { ActionIo } from '../runtime/define-action.ts'
@@ -51,6 +51,7 @@ export async function operate<Inputs extends Parsed, Planned extends Plan, Outpu
   // The frame sets only outputs that the operation has asked for.
   const io = { ...(given as ActionIo<string>), signal: deferred.signal, deferred }
   const plan = async (opened: OpenedContext) => {
+    if ('dry-run' in inputs) await reportAccount(opened)
     const planned = await planOperation(operation, opened, { options: inputs, requested })
     if ('dry-run' in inputs) io.output('steps', JSON.stringify(planned.plan.steps))
     return planned
@@ -191,6 +192,6 @@ async function prepareTeardown(
     log.notice(`${cluster} was created by ${runUrl(owner)}, and this run takes it over: ${consequence}`)
   if (!io.isWholeJob) expectDeletion(io.env, cluster, caller.arn)
   // STS may have been down when the lease was taken, and the post step needs the role to renew its credentials.
-  const role = hasIdentityToken(io.env) ? jobRoleOf(caller) : undefined
+  const role = hasIdentityToken(io.env) ? await findJobRole(aws) : undefined
   return { existedBefore, isAgeUnknown, teardown, account: caller.account, machines, role }
 }

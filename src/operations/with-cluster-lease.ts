@@ -5,11 +5,10 @@ import { openContext, regionOf } from '../context/open-context.ts'
 import { withLease } from '../context/with-lease.ts'
 import { BACKSTOP_SECONDS } from '../decisions/state/expiry.ts'
 import { idleLeaseSeconds } from '../decisions/state/lease.ts'
-import { callerIdentity } from '../platform/aws/identity.ts'
 import { ignoreSkipped, skipOutages } from '../platform/aws/skip-outages.ts'
 import { type JobRecord, states } from '../platform/github/job-files.ts'
 import { noteUse, readUse } from '../platform/github/job-records.ts'
-import { hasIdentityToken, jobRoleOf } from '../platform/github/renew-credentials.ts'
+import { findJobRole, hasIdentityToken } from '../platform/github/renew-credentials.ts'
 import type { ActionIo } from '../runtime/define-action.ts'
 import { processMark } from '../runtime/process-mark.ts'
 import type { ClusterSpec } from '../settings/table/spec.ts'
@@ -39,10 +38,8 @@ export async function withClusterLease<Result>(
       note({ gotLease: true, reached: context.aws.policy.outages.reached.all() })
       if (idleSeconds) note({ leasedUntil: io.clock.now() + idleSeconds * 1000 })
       // The post step has to release the lease, also after the job's credentials have expired.
-      if (hasIdentityToken(io.env)) {
-        const caller = await callerIdentity(skipOutages(context.aws, ['sts']).sts).catch(ignoreSkipped)
-        note({ role: caller && jobRoleOf(caller) })
-      }
+      if (hasIdentityToken(io.env))
+        note({ role: await findJobRole(skipOutages(context.aws, ['sts'])).catch(ignoreSkipped) })
       await awaitRunningDrill(context)
       return work(context, note)
     })

@@ -2,6 +2,7 @@ import { tryFindAll } from '../actions/teardown/find-resources.ts'
 import { machines } from '../actions/teardown/machines.ts'
 import { securityGroups } from '../actions/teardown/network.ts'
 import type { ClusterRef, Context, ResolvedContext } from '../context/context.ts'
+import { describeAccount } from '../context/open-context.ts'
 import { lostCluster } from '../context/progress.ts'
 import { clustersIn } from '../decisions/state/expiry.ts'
 import { allNodes, type ClusterNodes } from '../decisions/state/nodes.ts'
@@ -35,7 +36,7 @@ export async function describeMissingCluster(
     return `${cluster} has resources in ${aws.region}, but no machines. They were never launched, have lost the tag ${tagKeys.cluster}, or were deleted or deregistered${orExpired}. If they still exist, restore that tag, or invite your own machines again. Otherwise you can restore its backups under the same name. To delete what remains, with its volumes, run ${step('teardown', view.isProtected ? { protect: false } : {})}.`
   const others = names.length ? `Existing clusters: ${names.join(', ')}.` : 'The region has no clusters.'
   const listing = failedSearches.length && !names.length ? 'Existing clusters could not be listed.' : others
-  return `no cluster ${cluster} was found in ${aws.region}${didYouMean(cluster, names) || '.'} ${listing} Check aws-region too, and the account of your credentials.`
+  return `no cluster ${cluster} was found in ${aws.region}${didYouMean(cluster, names) || '.'} ${listing} Check that you mean ${await describeAccount(aws)}.`
 }
 
 /** @throws UserError that lists the existing clusters when this one has no machines */

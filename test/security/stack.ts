@@ -24,7 +24,10 @@ export function resolveStack(
   const { Parameters, Resources, Conditions } = JSON.parse(template)
   const values = {
     ...Object.fromEntries(
-      Object.keys(Resources).map((id) => [id, `arn:${partition}:iam::${account}:policy/${id}`]),
+      Object.keys(Resources).map((id) => [
+        id,
+        `arn:${partition}:iam::${account}:policy${parameters['IamPath'] ?? '/'}${id}`,
+      ]),
     ),
     ...Object.fromEntries(Object.keys(Parameters).map((name) => [name, String(Parameters[name].Default)])),
     RepositoryId: '4711',
@@ -52,7 +55,9 @@ export function resolveStack(
     if (condition) return resolve(resolve(Conditions[condition]) ? yes : no)
     if (Array.isArray(value)) return value.map(resolve).filter((one) => one !== NO_VALUE)
     if (typeof value !== 'object') return value
-    const entries = Object.entries(value).map(([key, one]) => [key, resolve(one)])
+    const entries = Object.entries(value)
+      .map(([key, one]) => [key, resolve(one)])
+      .filter(([, one]) => one !== NO_VALUE)
     const [name, argument] = entries[0] ?? []
     return name in functions ? functions[name](argument) : Object.fromEntries(entries)
   }
@@ -72,16 +77,25 @@ export async function deployStack(
   place: Place,
   parameters: Record<string, string> = {},
   template?: string,
+  /** CloudFormation gives the tags of a stack to its resources. */
+  tags: readonly object[] = [],
 ): Promise<void> {
   const resources = Object.entries(resolveStack(place, parameters, SHOP, template))
   const ofType = (type: string) => resources.filter(([, { Type }]) => Type === `AWS::IAM::${type}`)
   for (const [PolicyName, { Properties }] of ofType('ManagedPolicy'))
-    await iam('CreatePolicy', { PolicyName, PolicyDocument: JSON.stringify(Properties.PolicyDocument) })
+    await iam('CreatePolicy', {
+      PolicyName,
+      Path: Properties.Path,
+      PolicyDocument: JSON.stringify(Properties.PolicyDocument),
+    })
   for (const [, { Properties }] of ofType('Role')) {
-    const { RoleName, Tags, ManagedPolicyArns, Policies, MaxSessionDuration } = Properties
+    const { RoleName, Path, PermissionsBoundary, Tags, ManagedPolicyArns, Policies, MaxSessionDuration } =
+      Properties
     await iam('CreateRole', {
       RoleName,
-      Tags,
+      Path,
+      PermissionsBoundary,
+      Tags: [...Tags, ...tags],
       MaxSessionDuration,
       AssumeRolePolicyDocument: trustOf(place.account),
     })

@@ -90,7 +90,7 @@ async function toCall({ config }, command, { handlers, authority, world }: Direc
   if (!key || key.secretAccessKey !== secretAccessKey || (key.expiresAt ?? Infinity) <= authority.now())
     return undefined
   // The program's middleware must see what is created: it retries while policies don't know the new tags.
-  const hasPolicy = world.userPolicy || world.sessions.has(accessKeyId)
+  const hasPolicy = world.userPolicy || world.orgPolicy || world.sessions.has(accessKeyId)
   if (hasPolicy && /^Create(?!Tags)/.test(operation)) return undefined
   const region = await config.region()
   return { service, operation, region, accessKeyId, sourceAddress: '127.0.0.1', requestId: randomUUID() }

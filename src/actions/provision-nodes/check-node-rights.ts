@@ -109,7 +109,8 @@ async function checkBoundary({ aws, spec, log }: Context): Promise<UserError | u
   if (!denied) return undefined
   // The setup stack's boundary is made from the nodes' policy, and the user can't choose another. So a denial
   // is more likely a mistake of the simulator than a real one.
-  if (spec.cloudProvider !== 'aws' && (await findSetup(aws)).boundary === arn)
+  const setup = await findSetup(aws)
+  if (spec.cloudProvider !== 'aws' && setup.boundary === arn && !setup.isBoundaryForeign)
     return void warnOfFallback(
       { aws, log },
       'the boundary of the stack is used as it is. If machines never respond, run setup and deploy the stack again',

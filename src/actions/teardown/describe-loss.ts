@@ -1,5 +1,5 @@
 import { needingOnlyEc2 } from '../../context/needing-only-ec2.ts'
-import { type ContextIo, openContext } from '../../context/open-context.ts'
+import { type ContextIo, describeAccount, openContext } from '../../context/open-context.ts'
 import { allNodes } from '../../decisions/state/nodes.ts'
 import { assertSameCluster } from '../../phases/assert-same-cluster.ts'
 import { findOwnMachines } from '../../platform/aws/hybrid-nodes.ts'
@@ -12,6 +12,8 @@ import { askCluster } from './ask-cluster.ts'
 
 /** What a person should know before a cluster is deleted, as sentences. */
 export interface Loss {
+  /** The account and the region. */
+  readonly place?: string | undefined
   /** The data that would be erased. */
   readonly data?: string | undefined
   /** For a cluster that has more than a day left, and so is hardly a test's. */
@@ -30,8 +32,10 @@ export async function describeLoss(
   withData: boolean,
 ): Promise<Loss> {
   const { 'cluster-name': clusterName, 'aws-region': awsRegion } = inputs
+  let place: string | undefined
   try {
     const context = openContext({ clusterName, awsRegion }, io)
+    place = `You are using ${await describeAccount(context.aws)}.`
     const aws = needingOnlyEc2({ aws: context.aws, cluster: clusterName })
     await assertSameCluster(aws, clusterName, io)
     const [machines, { view }] = await Promise.all([context.nodes(), surveyCluster(aws, clusterName)])
@@ -43,10 +47,14 @@ export async function describeLoss(
       days > 1 && !view.isProtected && nodes.length
         ? `${clusterName} has ${pluralize(nodes.length, 'machine')} and expires in ${pluralize(Math.floor(days), 'day')}.`
         : undefined
-    if (!withData) return { lifetime }
-    return { lifetime, data: await describeData({ ...context, aws, cluster: clusterName }, nodes.length > 0) }
+    if (!withData) return { place, lifetime }
+    return {
+      place,
+      lifetime,
+      data: await describeData({ ...context, aws, cluster: clusterName }, nodes.length > 0),
+    }
   } catch (error) {
-    return withData ? { data: `What ${clusterName} holds is unknown: ${firstLineOf(error)}` } : {}
+    return withData ? { place, data: `What ${clusterName} holds is unknown: ${firstLineOf(error)}` } : {}
   }
 }
 

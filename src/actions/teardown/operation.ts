@@ -1,7 +1,7 @@
 import { assertOwner, ClusterOwnedError } from '../../context/assert-owner.ts'
 import type { Context } from '../../context/context.ts'
 import { needingOnlyEc2 } from '../../context/needing-only-ec2.ts'
-import { openAccount } from '../../context/open-context.ts'
+import { openAccount, reportAccount } from '../../context/open-context.ts'
 import { doubtMarkdown } from '../../decisions/state/doubt.ts'
 import { findSaves } from '../../features/saves/saves.ts'
 import { assertSameCluster, ClusterReplacedError } from '../../phases/assert-same-cluster.ts'
@@ -57,6 +57,7 @@ export async function runTeardown(
     await assertOwner({ ...owned, aws })
     await assertSameCluster(aws, cluster, { asOf: io.asOf, mayLackMachines: true, scan })
   }
+  if (dryRun) await reportAccount(context)
   const deletion = { ...context, scan, timeout, reason, protect, onlyOwn, keepExisting, dryRun }
   // A job that has asked for a cluster itself is no cleanup job: it runs beside the job that holds the lease,
   // and may just have been refused.

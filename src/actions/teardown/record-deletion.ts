@@ -21,7 +21,7 @@ export async function recordDeletion(
   const mayHaveMore = failures.length > 0 && startedAt !== undefined
   if (!ours.length && !mayHaveMore) return resourceIds(record.parts)
   try {
-    return await extendDeletionRecord(aws.ssm, cluster, { record, ids: ours, now: clock.now() })
+    return await extendDeletionRecord(aws, cluster, { record, ids: ours, now: clock.now() })
   } catch (error) {
     const instead = `if this deletion fails, a sweep may not find what Kubernetes has created for ${cluster}`
     if (ours.length) warnOfFallback(context, instead, describeFailedCall(error))

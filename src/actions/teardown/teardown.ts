@@ -46,7 +46,7 @@ const CONSISTENCY_SECONDS = 60
  */
 export async function teardown(given: TeardownContext | Permitted, onStart?: () => void): Promise<Teardown> {
   // The report is not awaited, because deleting resources that cost money comes first.
-  void reportCaller(given).catch(() => undefined)
+  void reportCaller(given, OUTCOME).catch(() => undefined)
   const scanned = { scan: newScan(), ...given }
   const context = { ...scanned, permit: 'permit' in given ? given.permit : await permitDeletion(scanned) }
   return finishTeardown(context, await beginTeardown(context, onStart))

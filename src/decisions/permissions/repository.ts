@@ -11,10 +11,13 @@ export interface Repository {
 /** The role for pull requests only reaches clusters and saves whose name begins with this. */
 export const PULL_REQUEST_PREFIX = 'pr-'
 
-/** Tags of a CI role, by which a run finds its boundary, its key and the budget of pull requests; and the tag of a provider, with the stack that created it. */
+/** Tags of a CI role, by which a run finds its boundary, its key, the path of its nodes' roles and the budget of pull requests; and the tag of a provider, with the stack that created it. */
 export const setupTags = {
   boundary: 'rke2-action:permissions-boundary',
   kmsKey: 'rke2-action:kms-key',
+  iamPath: 'rke2-action:iam-path',
+  /** `true` if the boundary is the company's, and not made by the stack. */
+  foreignBoundary: 'rke2-action:foreign-boundary',
   hours: 'rke2-action:pull-request-hours',
   pullRequestBoundary: 'rke2-action:pull-request-boundary',
   instanceTypes: 'rke2-action:instance-types',

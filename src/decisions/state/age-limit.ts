@@ -5,14 +5,25 @@ import { OWN_PATH } from './names.ts'
 import { isAfter } from './read-time.ts'
 import { type Tags, timeTag } from './tags.ts'
 
-const limitSchema = z.object({ hours: z.coerce.number().positive(), boundary: z.string().min(1) })
+const limitSchema = z.object({
+  hours: z.coerce.number().positive(),
+  boundary: z.string().min(1),
+  path: z.string(),
+})
 
-/** A stack's rule to delete the clusters of its pull requests after `hours`. `boundary` is the ARN that their roles have. */
+/** A stack's rule to delete the clusters of its pull requests after `hours`. Their roles have `boundary` and `path`. */
 export type AgeLimit = z.output<typeof limitSchema>
+
+/** The path of the nodes' roles, by the tags of a stack's role. */
+export const rolePathOf = (tags: Tags): string => tags[setupTags.iamPath] ?? OWN_PATH
 
 /** The limit in the tags of a role; undefined unless it is the main role of a stack that has one. */
 export const ageLimitOf = (tags: Tags): AgeLimit | undefined =>
-  limitSchema.safeParse({ hours: tags[setupTags.hours], boundary: tags[setupTags.pullRequestBoundary] }).data
+  limitSchema.safeParse({
+    hours: tags[setupTags.hours],
+    boundary: tags[setupTags.pullRequestBoundary],
+    path: rolePathOf(tags),
+  }).data
 
 /** What AWS itself records of a cluster, so that a pull request can't forge it. */
 export interface ClusterOrigin {
@@ -26,7 +37,7 @@ export interface ClusterOrigin {
 }
 
 /** What the names of a pull request's roles and instance profiles begin with, including the path. */
-export const PULL_REQUEST_ROLES = `${OWN_PATH}rke2-${PULL_REQUEST_PREFIX}`
+export const pullRequestRoles = (path: string): string => `${path}rke2-${PULL_REQUEST_PREFIX}`
 
 /**
  * Whether a pull request created the cluster.
@@ -35,11 +46,11 @@ export const PULL_REQUEST_ROLES = `${OWN_PATH}rke2-${PULL_REQUEST_PREFIX}`
  */
 export function isOfPullRequest(
   { cluster, boundaries, profiles }: ClusterOrigin,
-  { boundary }: Pick<AgeLimit, 'boundary'>,
+  { boundary, path }: Pick<AgeLimit, 'boundary' | 'path'>,
 ): boolean {
   if (!cluster.startsWith(PULL_REQUEST_PREFIX)) return false
   if (boundaries.length) return boundaries.includes(boundary)
-  return profiles.every((arn) => arn.includes(`:instance-profile${PULL_REQUEST_ROLES}`))
+  return profiles.every((arn) => arn.includes(`:instance-profile${pullRequestRoles(path)}`))
 }
 
 /** When the limit is reached for something that begins at `start`. Both are in milliseconds since the epoch. */

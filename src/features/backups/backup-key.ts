@@ -4,9 +4,11 @@ import type { Context, OpenedContext } from '../../context/context.ts'
 import { NotListedError, retryUntilVisible } from '../../context/retry-until-visible.ts'
 import { askServers } from '../../context/running-versions.ts'
 import { BACKUP_KEY } from '../../decisions/state/names.ts'
+import { inheritTags, userTags } from '../../decisions/state/user-tags.ts'
 import { awsClients } from '../../platform/aws/clients.ts'
 import { ignoreErrors } from '../../platform/aws/errors.ts'
 import { findSetup, findSetupKey } from '../../platform/aws/find-setup.ts'
+import { findUserTags } from '../../platform/aws/find-user-tags.ts'
 import { ensureSecret, listParameters, readSecret } from '../../platform/aws/parameters.ts'
 import { findRecords } from '../../platform/nodes/repair-scripts.ts'
 import { hiddenSetupKey } from '../../settings/observe/setup-defaults.ts'
@@ -40,7 +42,9 @@ export const ensureKey = (context: Context): Promise<string> =>
     const description = 'Decrypts the tokens in backups of rke2-action. Without it they cannot be restored.'
     const value = randomBytes(32).toString('hex')
     const kmsKey = spec.kmsKey ?? (await findKeyOfStack(context))
-    if (!(await ensureSecret(aws.ssm, { name: BACKUP_KEY, value, description, tags: {}, kmsKey })))
+    // Without our own tags, no deletion of a cluster finds it.
+    const tags = inheritTags(await findUserTags(aws, spec.clusterName), userTags(spec.tags))
+    if (!(await ensureSecret(aws.ssm, { name: BACKUP_KEY, value, description, tags, kmsKey })))
       throw new NotListedError()
     log.notice(
       `created the parameter ${BACKUP_KEY}, which a restore needs. It is not deleted with the cluster. Keep a copy outside this account`,

@@ -47,7 +47,7 @@ export interface ChangePlan {
   readonly placement: Placement
 }
 
-export const NO_CHANGES: ChangePlan = { relabelings: [], replacements: [], placement: UNKNOWN_PLACEMENT }
+const NO_CHANGES: ChangePlan = { relabelings: [], replacements: [], placement: UNKNOWN_PLACEMENT }
 
 export const risksOf = ({ removal, replacements }: ChangePlan): Risk[] => [
   ...(removal?.risks ?? []),

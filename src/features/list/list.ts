@@ -1,6 +1,6 @@
 import { findKeptVolumes } from '../../actions/teardown/doubtful.ts'
 import type { Context } from '../../context/context.ts'
-import { openAccount } from '../../context/open-context.ts'
+import { describeAccount, openAccount } from '../../context/open-context.ts'
 import { HOURS_A_MONTH } from '../../decisions/price/price.ts'
 import { tagKeys } from '../../decisions/state/tags.ts'
 import { parseS3Url, type S3Location, s3Url } from '../../decisions/values/s3-url.ts'
@@ -35,14 +35,16 @@ export async function runList(
   const { log } = io
   const context = openAccount(given, io)
   const folder = parseS3Url(backups ?? '')
+  const account = describeAccount(context.aws)
   const lists = folder
     ? await findBackupList(context, folder, io)
     : await findClusterLists(
         { ...context, aws: skipOutages(context.aws, ['elb', 'iam', 's3', 'ssm', 'sts']) },
         io,
       )
-  for (const line of lists.flatMap((list) => ['', ...listLines(list)]).slice(1)) log.info(line)
-  if (lists.length) await io.summary(lists.map(listMarkdown).join('\n\n'))
+  log.info(await account)
+  for (const line of lists.flatMap((list) => ['', ...listLines(list)])) log.info(line)
+  if (lists.length) await io.summary([await account, ...lists.map(listMarkdown)].join('\n\n'))
 }
 
 async function findBackupList(

@@ -1,5 +1,6 @@
 import { setupTags } from '../../decisions/permissions/repository.ts'
 import { tagKeys } from '../../decisions/state/tags.ts'
+import { nodeBoundary } from './company-rules.ts'
 import { isSet, onlyIf, ref } from './intrinsics.ts'
 import { deny } from './limits.ts'
 
@@ -226,5 +227,5 @@ export const BUDGET_TAGS = [
 /** Tags of the main role, which tell its sweep when to delete the clusters of pull requests, and how to recognize them. */
 export const AGE_LIMIT_TAGS = [
   HOURS,
-  { Key: setupTags.pullRequestBoundary, Value: ref('PullRequestBoundary') },
+  { Key: setupTags.pullRequestBoundary, Value: nodeBoundary('PullRequestBoundary') },
 ]

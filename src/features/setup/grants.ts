@@ -4,7 +4,9 @@ import { ec2, on, type Permission, type PolicyRole, sweep } from '../../decision
 import { PULL_REQUEST_PREFIX } from '../../decisions/permissions/repository.ts'
 import { rolePolicy } from '../../decisions/permissions/role-policy.ts'
 import { BUCKET_PREFIX } from '../../decisions/state/bucket-name.ts'
+import { OWN_PATH } from '../../decisions/state/names.ts'
 import { tagKeys } from '../../decisions/state/tags.ts'
+import { LONGEST_PATH, NODE_PATH } from './company-rules.ts'
 
 // kubernetes.json is for a single cluster, so no role of a stack has it.
 const MAIN_ONLY: readonly PolicyRole[] = ['sweep', 'backup', 'own-machines', 'bake', 'save', 'protect']
@@ -48,17 +50,29 @@ export const mainPermissions = distinct([
 // IAM allows 6,144 characters. CloudFormation still fills in the name of a bucket.
 const POLICY_SIZE = 5700
 
+const sizeOf = (statements: readonly object[]) =>
+  JSON.stringify(statements).replaceAll(NODE_PATH, '/'.repeat(LONGEST_PATH)).length
+
+/** The patterns for a resource of IAM below the stack's path. IAM checks what doesn't exist by its name without a path. */
+function belowNodePath(resource: string): string[] {
+  const [, type, path] = new RegExp(`^(iam::\\*:[\\w-]+)(/|${OWN_PATH})rke2-\\*$`).exec(resource) ?? []
+  if (!type) return [resource]
+  return [...(path === '/' ? [resource] : []), `${type}${NODE_PATH}rke2-*`]
+}
+
 /** The rows as managed policies, which each fit IAM's limit. */
 export function managedPolicies(rows: readonly Permission[], bucket: string) {
-  const all = rows.map((row) => ({
-    ...row,
-    resource: row.resource.replace('BUCKET', () => bucket),
-    roles: ['deploy'] as const,
-  }))
+  const all = rows.flatMap((row) =>
+    belowNodePath(row.resource.replace('BUCKET', () => bucket)).map((resource) => ({
+      ...row,
+      resource,
+      roles: ['deploy'] as const,
+    })),
+  )
   const { Version, Statement: statements } = rolePolicy(all, 'deploy')
   const parts: (typeof statements)[] = []
   for (const statement of statements) {
-    const part = parts.find((others) => JSON.stringify([...others, statement]).length < POLICY_SIZE)
+    const part = parts.find((others) => sizeOf([...others, statement]) < POLICY_SIZE)
     if (part) part.push(statement)
     else parts.push([statement])
   }

@@ -6,6 +6,8 @@ import {
   setupNames,
   setupTags,
 } from '../../decisions/permissions/repository.ts'
+import { OWN_PATH } from '../../decisions/state/names.ts'
+import { userTags } from '../../decisions/state/user-tags.ts'
 import { idKeyOf } from './trust.ts'
 
 /** A stack to deploy. What is undefined was not chosen, or is not known. */
@@ -14,14 +16,28 @@ export interface Deployment extends Repository {
   readonly branch?: string | undefined
   readonly repositoryId?: string | undefined
   readonly backupBucket?: string | undefined
+  readonly boundary?: string | undefined
+  readonly iamPath?: string | undefined
+  /** As key=value. They have no character that a shell or Terraform would interpret in quotes. */
+  readonly tags?: readonly string[]
   readonly region?: string | undefined
   readonly account?: { readonly account: string; readonly partition: string } | undefined
 }
 
-const chosenParameters = ({ branch, backupBucket, repositoryId }: Deployment) =>
-  Object.entries({ Branch: branch, BackupBucket: backupBucket, RepositoryId: repositoryId }).filter(
-    ([, value]) => value,
-  )
+const chosenParameters = ({ branch, backupBucket, repositoryId, boundary, iamPath }: Deployment) =>
+  Object.entries({
+    Branch: branch,
+    BackupBucket: backupBucket,
+    RepositoryId: repositoryId,
+    CompanyBoundary: boundary,
+    IamPath: iamPath,
+  }).filter(([, value]) => value)
+
+/** The ARN of one of the stack's roles; undefined if the account is not known. */
+export function roleArn({ account, iamPath = OWN_PATH }: Deployment, role: string): string | undefined {
+  const path = iamPath === OWN_PATH ? '/' : iamPath
+  return account && `arn:${account.partition}:iam::${account.account}:role${path}${role}`
+}
 
 /** A command that prints the repository's id. Undefined if that was given, or if AWS can't check it. */
 function idCommand(deployment: Deployment): string | undefined {
@@ -40,7 +56,7 @@ export const describeIdLookup = (deployment: Deployment): string =>
  * to, and gets "None" for one without our tag. If a call fails, the answer is empty, and the stack keeps its provider.
  */
 export function deployCommand(deployment: Deployment): string {
-  const { file, region } = deployment
+  const { file, region, tags = [] } = deployment
   // The calls to IAM need the region too, because it selects the partition.
   const inRegion = region ? ` --region ${region}` : ''
   const chosen = chosenParameters(deployment).map(([name, value]) => ` '${name}=${value}'`)
@@ -49,6 +65,7 @@ export function deployCommand(deployment: Deployment): string {
   return [
     `aws cloudformation deploy --stack-name ${setupNames(deployment).stack}${inRegion} \\`,
     `  --template-file ${file} --capabilities CAPABILITY_NAMED_IAM \\`,
+    ...(tags.length ? [`  --tags ${tags.map((tag) => `'${tag}'`).join(' ')} \\`] : []),
     `  --parameter-overrides${chosen.join('')} "ProviderOwner=$(aws iam list-open-id-connect-providers${inRegion} --output text |`,
     `    grep -o 'arn:.*/${issuerOf(deployment)}$' |`,
     `    xargs -I{} aws iam get-open-id-connect-provider${inRegion} --open-id-connect-provider-arn {} \\`,
@@ -62,6 +79,7 @@ export function terraformResource(deployment: Deployment): string {
   const chosen = chosenParameters(deployment).map(([name, value]) => `${name} = "${value}"`)
   const lookup = idCommand(deployment)
   if (lookup) chosen.push('RepositoryId = "ID"')
+  const tags = Object.entries(userTags(deployment.tags ?? [])).map(([key, value]) => `"${key}" = "${value}"`)
   return [
     ...(lookup ? [`# Replace ID with the output of: ${lookup}`] : []),
     `resource "aws_cloudformation_stack" "${stack}" {`,
@@ -69,6 +87,7 @@ export function terraformResource(deployment: Deployment): string {
     `  template_body = file("${deployment.file}")`,
     '  capabilities  = ["CAPABILITY_NAMED_IAM"]',
     ...(chosen.length ? [`  parameters    = { ${chosen.join(', ')} }`] : []),
+    ...(tags.length ? [`  tags          = { ${tags.join(', ')} }`] : []),
     '}',
   ].join('\n')
 }
@@ -78,14 +97,11 @@ const ROLE_VARIABLE = githubVariable('RKE2_ROLE')
 const REGION_VARIABLE = githubVariable('AWS_REGION')
 
 /** The role and the region for a workflow, with variables for what is not known. */
-function loginOf(
-  { gitlab, account, region }: Deployment,
-  role: string,
-  roleVariable: string,
-): [string, string] {
+function loginOf(deployment: Deployment, role: string, roleVariable: string): [string, string] {
+  const { gitlab, region } = deployment
   const variable = (name: string) => (gitlab ? `$${name}` : githubVariable(name))
   return [
-    account ? `arn:${account.partition}:iam::${account.account}:role/${role}` : variable(roleVariable),
+    roleArn(deployment, role) ?? variable(roleVariable),
     region ?? variable(gitlab ? 'RKE2_REGION' : 'AWS_REGION'),
   ]
 }

@@ -3,6 +3,7 @@ import { elbv2, type IamCondition } from '../../decisions/permissions/permission
 import { PULL_REQUEST_PREFIX } from '../../decisions/permissions/repository.ts'
 import { names, OWN_PATH } from '../../decisions/state/names.ts'
 import { tagKeys } from '../../decisions/state/tags.ts'
+import { NODE_PATH } from './company-rules.ts'
 import { commonPermissions } from './grants.ts'
 
 /** A statement that denies. */
@@ -14,7 +15,7 @@ export const deny = (Sid: string, Action: string | readonly string[], rest: obje
 })
 
 /** A role is only created or changed if it has one of these boundaries. No policy allows more of IAM, but one that a user adds might. */
-export const withinBoundaries = (boundaries: readonly string[]): object[] => [
+export const withinBoundaries = (boundaries: readonly object[]): object[] => [
   deny(
     'RolesNeedTheBoundary',
     ['iam:CreateRole', 'iam:PutRolePolicy', 'iam:AttachRolePolicy', 'iam:PutRolePermissionsBoundary'],
@@ -61,7 +62,7 @@ const parameter = (name: string) => `arn:*:ssm:*:*:parameter${name}`
 const OWN_NAMES = [
   ...[names.parameters(OWN), names.settings(OWN), names.leases(OWN)].map(parameter),
   ...['role', 'instance-profile'].flatMap((type) =>
-    ['/', OWN_PATH].map((path) => `arn:*:iam::*:${type}${path}rke2-${OWN}`),
+    ['/', NODE_PATH].map((path) => `arn:*:iam::*:${type}${path}rke2-${OWN}`),
   ),
   ...['loadbalancer/net', 'targetgroup'].map((type) => `arn:*:${elbv2}:*:*:${type}/${OWN}`),
   `arn:*:s3:::rke2-${OWN}`,
@@ -101,7 +102,7 @@ export const withinPrefix = (): object[] => [
   deny('OtherNames', actionsOnNames(), { NotResource: OWN_NAMES }),
   // Below a further path, any name would match the patterns above.
   deny('OtherPaths', ['iam:CreateRole', 'iam:CreateInstanceProfile'], {
-    Resource: ['role', 'instance-profile'].map((type) => `arn:*:iam::*:${type}${OWN_PATH}*/*`),
+    Resource: ['role', 'instance-profile'].map((type) => `arn:*:iam::*:${type}${NODE_PATH}*/*`),
   }),
   deny('OtherParameters', 'ssm:GetParameter', { NotResource: [...OWN_NAMES.slice(0, 3), ...READABLE] }),
   // A machine can read the disk of its image.

@@ -1,10 +1,11 @@
-import { setupNames } from '../../decisions/permissions/repository.ts'
+import { PULL_REQUEST_PREFIX, setupNames } from '../../decisions/permissions/repository.ts'
 import { describeBudget } from './budget-notes.ts'
 import {
   type Deployment,
   deployCommand,
   describeIdLookup,
   pullRequestWorkflow,
+  roleArn,
   sweepWorkflow,
   terraformResource,
 } from './instructions.ts'
@@ -19,6 +20,11 @@ export function describeNextSteps(deployment: Deployment): string {
   const sections = [summary, deploy, workflows, variables, roles, terraform]
   return `${sections.flatMap((section) => section(deployment)).join('\n\n')}\n`
 }
+
+/** The protections that need a boundary of the stack's own. */
+export const WITH_COMPANY_BOUNDARY = `a role has only one permissions boundary, so yours takes the place of the stack’s. It can’t give these protections:
+  - Jobs write the policies of their nodes. A pull request can therefore get whatever your boundary allows, which may include the secrets of other clusters, and disks beyond its budget. Use the role for pull requests only in an account without production.
+  - The sweep can’t tell who has created a cluster. It deletes every cluster that is named ${PULL_REQUEST_PREFIX}… and has this boundary after PullRequestHours, even a protected one.`
 
 const summary: Paragraphs = (deployment) => {
   const { file, path, gitlab, branch = DEFAULT_BRANCH } = deployment
@@ -86,10 +92,9 @@ const variables: Paragraphs = (deployment) => {
 }
 
 const roles: Paragraphs = (deployment) => {
-  const { account, branch, gitlab } = deployment
+  const { branch, gitlab } = deployment
   const { mainRole, pullRequestRole } = setupNames(deployment)
-  const toArn = (role: string) =>
-    account ? `arn:${account.partition}:iam::${account.account}:role/${role}` : role
+  const toArn = (role: string) => roleArn(deployment, role) ?? role
   const mainBranch = branch
     ? `the branch ${branch}`
     : `the default branch (${DEFAULT_BRANCH}, unless you set --branch)`

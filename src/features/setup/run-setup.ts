@@ -18,7 +18,7 @@ import {
   sweepWorkflow,
   terraformResource,
 } from './instructions.ts'
-import { describeNextSteps } from './next-steps.ts'
+import { describeNextSteps, WITH_COMPANY_BOUNDARY } from './next-steps.ts'
 import { setupInputs } from './setup-inputs.ts'
 import { setupTemplate, templateDescription } from './template.ts'
 
@@ -34,12 +34,16 @@ export async function runSetup(call: CommandCall): Promise<number> {
     branch: inputs.branch,
     backupBucket: inputs['backup-bucket'],
     repositoryId: inputs['repository-id'],
+    boundary: inputs['permissions-boundary'],
+    iamPath: inputs['iam-path'],
+    tags: inputs.tags,
     region: inputs['aws-region'],
     account: await findAccount(inputs['aws-region']),
   }
   // Not wrapped, because people paste it.
   if (call.output !== 'json') process.stdout.write(describeNextSteps(deployment))
   warnAboutSpelling(repository)
+  if (deployment.boundary) process.stderr.write(`\nwarning: ${WITH_COMPANY_BOUNDARY}\n`)
   printRecord(call, 'result', { exitCode: exitCodes.done, outputs: toOutputs(deployment) })
   return exitCodes.done
 }

@@ -1,5 +1,8 @@
+import { OWN_PATH } from '../../decisions/state/names.ts'
 import { text } from '../../decisions/values/values.ts'
+import { accountSettings } from '../../settings/table/account.ts'
 import { machineSettings } from '../../settings/table/machines.ts'
+import { LONGEST_PATH, PATH_PATTERN } from './company-rules.ts'
 import { BRANCH_PATTERN, BUCKET_PATTERN, DEFAULT_BRANCH, DEFAULT_BUCKET } from './template.ts'
 
 const whole = (pattern: string) => new RegExp(`^${pattern}$`)
@@ -45,6 +48,21 @@ export const setupInputs = {
     .describe(
       `The S3 bucket that backups may use. It may end with *. Default: ${DEFAULT_BUCKET}, or the stack’s current value.`,
     ),
+  'permissions-boundary': accountSettings['permissions-boundary'].schema
+    .meta({ valueName: 'ARN' })
+    .describe(
+      'A permissions boundary that your company requires on every role. It takes the place of those that confine pull requests. Default: none, or the stack’s current value.',
+    ),
+  'iam-path': text(
+    whole(`(${OWN_PATH}|${PATH_PATTERN})`),
+    'must begin and end with a slash, such as /team-a/. Between slashes it may have letters, digits and _ + = . @ -, and no name that begins with rke2-',
+    LONGEST_PATH,
+  )
+    .optional()
+    .describe('The IAM path that your company requires for roles. An existing stack can’t change it.'),
+  tags: accountSettings.tags.schema.describe(
+    'Up to 35 tags, as key=value, for the stack and for everything that its roles create. Give them again in each update.',
+  ),
   'aws-region': machineSettings['aws-region'].schema.describe(
     'AWS region of the stack and its KMS key. Default: AWS_REGION.',
   ),

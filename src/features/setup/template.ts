@@ -13,6 +13,14 @@ import {
   boundaryBudget,
   withinBudget,
 } from './budget-template.ts'
+import {
+  COMPANY_BOUNDARY,
+  COMPANY_CONDITIONS,
+  COMPANY_PARAMETERS,
+  COMPANY_TAGS,
+  nodeBoundary,
+  STACK_PATH,
+} from './company-rules.ts'
 import { commonPermissions, mainPermissions, managedPolicies } from './grants.ts'
 import { ref, withSubstitutions } from './intrinsics.ts'
 import { boundaryPolicy, inOurSpelling, withinBoundaries, withinPrefix } from './limits.ts'
@@ -47,6 +55,7 @@ const PARAMETERS = {
     Description:
       'Empty, or the name of this stack: the stack has the OIDC provider. Any other text: the account has one already.',
   },
+  ...COMPANY_PARAMETERS,
   ...BUDGET_PARAMETERS,
 }
 
@@ -68,7 +77,7 @@ export const templateDescription = (repository: Repository): string =>
 
 const managedPolicy = (PolicyDocument: object) => ({
   Type: 'AWS::IAM::ManagedPolicy',
-  Properties: { PolicyDocument },
+  Properties: { Path: STACK_PATH, PolicyDocument },
 })
 
 const numbered = (name: string, policies: readonly object[]) =>
@@ -96,7 +105,7 @@ interface CiRole {
   readonly branch?: string
   readonly policies: object
   /** The boundary of the roles that it creates. */
-  readonly boundary: string
+  readonly boundary: object
   readonly limits: readonly object[]
   readonly tags: readonly object[]
 }
@@ -113,13 +122,16 @@ function ciRole(repository: Repository, { name, branch, policies, boundary, limi
     Type: 'AWS::IAM::Role',
     Properties: {
       RoleName: name,
+      Path: STACK_PATH,
+      PermissionsBoundary: COMPANY_BOUNDARY,
       AssumeRolePolicyDocument: { Version: '2012-10-17', Statement: [trusted] },
       MaxSessionDuration: SESSION_SECONDS,
       ManagedPolicyArns: Object.keys(policies).map((Ref) => ({ Ref })),
       Policies: [{ PolicyName: 'limits', PolicyDocument: { Version: '2012-10-17', Statement: limits } }],
       Tags: [
-        { Key: setupTags.boundary, Value: { Ref: boundary } },
+        { Key: setupTags.boundary, Value: boundary },
         { Key: setupTags.kmsKey, Value: ref('Key.Arn') },
+        ...COMPANY_TAGS,
         ...tags,
       ],
     },
@@ -129,6 +141,7 @@ function ciRole(repository: Repository, { name, branch, policies, boundary, limi
 function resourcesOf(repository: Repository) {
   const { mainRole, pullRequestRole } = setupNames(repository)
   const bucket = ref('BackupBucket')
+  const [boundary, pullRequestBoundary] = [nodeBoundary('Boundary'), nodeBoundary('PullRequestBoundary')]
   const common = numbered('CommonPolicy', managedPolicies(commonPermissions, bucket))
   const more = numbered('MainPolicy', managedPolicies(mainPermissions, bucket))
   return {
@@ -146,16 +159,16 @@ function resourcesOf(repository: Repository) {
       name: mainRole,
       branch: ref('Branch'),
       policies: { ...common, ...more },
-      boundary: 'Boundary',
-      limits: [...withinBoundaries([ref('Boundary'), ref('PullRequestBoundary')]), ...inOurSpelling()],
+      boundary,
+      limits: [...withinBoundaries([boundary, pullRequestBoundary]), ...inOurSpelling()],
       tags: AGE_LIMIT_TAGS,
     }),
     PullRequestRole: ciRole(repository, {
       name: pullRequestRole,
       policies: common,
-      boundary: 'PullRequestBoundary',
+      boundary: pullRequestBoundary,
       limits: [
-        ...withinBoundaries([ref('PullRequestBoundary')]),
+        ...withinBoundaries([pullRequestBoundary]),
         ...inOurSpelling(),
         ...withinPrefix(),
         ...withinBudget(),
@@ -185,8 +198,8 @@ function resourcesOf(repository: Repository) {
 /** JSON with one line for each statement of a policy. More indentation would exceed the 51,200 bytes of a template without S3. */
 function format(value: unknown, indent = ''): string {
   const line = JSON.stringify(value)
-  if (typeof value !== 'object' || value === null || 'Effect' in value || line.length < 200) return line
-  const inner = `${indent}  `
+  if (typeof value !== 'object' || value === null || 'Effect' in value || line.length < 500) return line
+  const inner = `${indent}\t`
   const [open, close] = Array.isArray(value) ? '[]' : '{}'
   const items = Object.entries(value).map(
     ([key, one]) => `${inner}${Array.isArray(value) ? '' : `${JSON.stringify(key)}: `}${format(one, inner)}`,
@@ -206,13 +219,17 @@ export function setupTemplate(repository: Repository): string {
       HasProvider: {
         'Fn::Or': [{ 'Fn::Equals': [owner, ''] }, { 'Fn::Equals': [owner, { Ref: 'AWS::StackName' }] }],
       },
+      ...COMPANY_CONDITIONS,
       ...BUDGET_CONDITIONS,
     },
     Resources: resourcesOf(repository),
     Outputs: {
       Role: { Description: 'For the variable RKE2_ROLE', Value: ref('MainRole.Arn') },
       PullRequestRole: { Description: 'For the variable RKE2_PR_ROLE', Value: ref('PullRequestRole.Arn') },
-      Boundary: { Description: 'For permissions-boundary, with other credentials', Value: ref('Boundary') },
+      Boundary: {
+        Description: 'For permissions-boundary, with other credentials',
+        Value: nodeBoundary('Boundary'),
+      },
       Key: { Description: 'For kms-key, with other credentials', Value: ref('Key.Arn') },
     },
   }

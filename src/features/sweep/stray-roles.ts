@@ -1,4 +1,4 @@
-import { type AgeLimit, endOfLimit, PULL_REQUEST_ROLES } from '../../decisions/state/age-limit.ts'
+import { type AgeLimit, endOfLimit, pullRequestRoles } from '../../decisions/state/age-limit.ts'
 import { clustersIn, decideSweep, GRACE_MS } from '../../decisions/state/expiry.ts'
 import { roleNames } from '../../decisions/state/names.ts'
 import { type Tags, tagKeys, timeTag } from '../../decisions/state/tags.ts'
@@ -24,7 +24,8 @@ function isNamedForCluster({ name, tags }: IamEntity): boolean {
 }
 
 const isOfPullRequest = ({ kind, path, name, boundary, role }: IamEntity, limit: AgeLimit) =>
-  kind === 'role' ? boundary === limit.boundary : !role && `${path}${name}`.startsWith(PULL_REQUEST_ROLES)
+  `${path}${name}`.startsWith(pullRequestRoles(limit.path)) &&
+  (kind === 'role' ? boundary === limit.boundary : !role)
 
 /** Why a sweep deletes a role or an instance profile that no cluster's deletion would; undefined if it stays. */
 export function whyStray(

@@ -11,7 +11,7 @@ import { tryFindAll } from '../../actions/teardown/find-resources.ts'
 import { warnAboutDoubtful } from '../../actions/teardown/teardown.ts'
 import { reportCaller } from '../../context/open-context.ts'
 import { PULL_REQUEST_PREFIX } from '../../decisions/permissions/repository.ts'
-import { ageLimitOf } from '../../decisions/state/age-limit.ts'
+import { ageLimitOf, rolePathOf } from '../../decisions/state/age-limit.ts'
 import { type Doubtful, inDeletionOrder } from '../../decisions/state/doubt.ts'
 import { clustersIn } from '../../decisions/state/expiry.ts'
 import { tagKeys } from '../../decisions/state/tags.ts'
@@ -61,7 +61,7 @@ async function deleteSaves(context: SweepContext): Promise<Sweep> {
  */
 export async function sweep(context: SweepContext): Promise<Sweep> {
   // The report is not awaited, because deleting resources that cost money comes first.
-  void reportCaller(context).catch(() => undefined)
+  void reportCaller(context, OUTCOME).catch(() => undefined)
   if (context.unwanted?.length) return await deleteSaves(context)
   // Hybrid nodes can only be listed by cluster.
   const kinds = allKinds.filter((kind) => kind !== hybridNodes)
@@ -73,15 +73,13 @@ export async function sweep(context: SweepContext): Promise<Sweep> {
     leases: [],
     doubtful: [],
   }
-  const limit = await findStackTags(skippingBuckets(context.aws), 'main').then(
-    ageLimitOf,
-    (error: unknown) => {
-      context.log.warning(
-        `only tags decide in this sweep, because its role could not be read: ${firstLineOf(error)}`,
-      )
-      return undefined
-    },
-  )
+  const ofStack = await findStackTags(skippingBuckets(context.aws), 'main').catch((error: unknown) => {
+    context.log.warning(
+      `only tags decide in this sweep, because its role could not be read: ${firstLineOf(error)}`,
+    )
+    return {}
+  })
+  const limit = ageLimitOf(ofStack)
   const resources = found.flatMap((one) => one.resources)
   const swept = await Promise.all(
     clustersIn(resources).map(async ({ name }) => {
@@ -113,7 +111,7 @@ export async function sweep(context: SweepContext): Promise<Sweep> {
   warnAboutDoubtful(context, doubtful)
   const images = await sweepImages(context, results.failures)
   const roles = await sweepRoles(
-    { ...context, limit },
+    { ...context, limit, path: rolePathOf(ofStack) },
     results.failures,
     clusters.map(({ name }) => name),
   )

@@ -14,12 +14,12 @@ export type StraysContext = Pick<TeardownContext, 'aws' | 'clock' | 'log' | 'sig
 }
 
 /**
- * Deletes the expired roles and instance profiles below our path that belong to no cluster. Never throws: errors are added to `failures`.
+ * Deletes the expired roles and instance profiles below `path` that belong to no cluster. Never throws: errors are added to `failures`.
  * @param clusters those that the sweep has reported already
  * @returns what was deleted, or would be in a dry run
  */
 export async function sweepRoles(
-  context: StraysContext,
+  context: StraysContext & { readonly path: string },
   failures: unknown[],
   clusters: readonly string[],
 ): Promise<string[]> {
@@ -28,7 +28,7 @@ export async function sweepRoles(
   const swept: string[] = []
   // Roles first, which empties their profiles.
   for (const find of [findOwnRoles, findOwnProfiles]) {
-    for (const entity of (await find(aws.iam).catch(fail)) ?? []) {
+    for (const entity of (await find(aws.iam, context.path).catch(fail)) ?? []) {
       const why = whyStray(entity, { region: aws.region, now: clock.now(), limit })
       if (!why) warnIfUnreadable(context, entity, clusters)
       if (why && !context.signal.aborted && (await sweepOne(context, entity, why).catch(fail)))

@@ -70,7 +70,9 @@ export async function deleteRole(iam: IAMClient, RoleName: string, force: boolea
   await deletePolicy(NODE_POLICY)
   if (await attempt()) return true
   const { policies, profiles } = await findAttached(iam, RoleName)
-  const isBelowOurPath = ({ Path }: InstanceProfile) => Path?.startsWith(OWN_PATH)
+  const ownPath = (await find())?.Role?.Path ?? OWN_PATH
+  const isBelowOurPath = ({ Path, InstanceProfileName }: InstanceProfile) =>
+    `${Path}${InstanceProfileName}`.startsWith(`${ownPath}rke2-`)
   if (force) {
     for (const name of policies) await deletePolicy(name)
     for (const { InstanceProfileName = '' } of profiles.filter(isBelowOurPath))

@@ -4,6 +4,8 @@ import { names } from '../../decisions/state/names.ts'
 import { type Tags, tagKeys, timeTag } from '../../decisions/state/tags.ts'
 import { batches } from '../../runtime/batches.ts'
 import { parseJson } from '../../runtime/parse-json.ts'
+import type { AwsClients } from './clients.ts'
+import { findUserTags } from './find-user-tags.ts'
 import type { Leftover } from './leftover.ts'
 import { allPages } from './pages.ts'
 import { createParameter } from './parameters.ts'
@@ -54,7 +56,7 @@ export async function readDeletionRecord(client: SSMClient, cluster: string): Pr
  * @returns the names of all its parameters
  */
 export async function extendDeletionRecord(
-  ssm: SSMClient,
+  aws: AwsClients,
   cluster: string,
   { record, ids, now }: { record: DeletionRecord; ids: readonly string[]; now: number },
 ): Promise<string[]> {
@@ -63,12 +65,12 @@ export async function extendDeletionRecord(
   const parts = all.length || missing.length ? batches(missing, IDS_PER_PART) : [[]]
   for (const [at, part] of parts.entries()) {
     const name = `${names.deletionRecord(cluster)}/${PROVEN}${now}-${at}`
-    await createParameter(ssm, {
+    await createParameter(aws.ssm, {
       name,
       type: 'String',
       value: JSON.stringify(part),
       description: 'What Kubernetes created for an RKE2 cluster that is being deleted',
-      tags: tagsOf(cluster, now),
+      tags: { ...(await findUserTags(aws, cluster)), ...tagsOf(cluster, now) },
     })
     all.push(name)
   }

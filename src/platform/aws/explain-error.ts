@@ -1,4 +1,5 @@
 import { accountHint, quotaHint } from '../../decisions/failures/account-refusals.ts'
+import { denialHint, denialKind } from '../../decisions/failures/denials.ts'
 import { permissions } from '../../decisions/permissions/all-permissions.ts'
 import { budgetHint } from '../../decisions/permissions/budget.ts'
 import { PULL_REQUEST_PREFIX, setupRoleIn } from '../../decisions/permissions/repository.ts'
@@ -24,13 +25,24 @@ export function errorHint(error: unknown, env: NodeJS.ProcessEnv = process.env):
   if (code === 'InvalidSubnet' && isFullSubnet(error as Error))
     return `subnet-ids: use larger subnets, or free addresses in this one (with create-vpc, use a larger vpc-cidr), and run ${thisStep()} again.`
   if (!['UnauthorizedOperation', 'AccessDenied'].includes(code)) return undefined
-  const [, action] = /is not authorized to perform: ([\w-]+:\w+)/.exec((error as Error).message) ?? []
-  const ofSetup = budgetHint(messageOf(error)) ?? setupHint(action, messageOf(error))
+  return explainDenial(messageOf(error))
+}
+
+function explainDenial(message: string): string {
+  const [, action] = /is not authorized to perform: ([\w-]+:\w+)/.exec(message) ?? []
+  const kind = denialKind(message)
+  if (kind !== 'missing' && kind !== 'explicit') return denialHint(kind, action)
+  const ofSetup = budgetHint(message) ?? setupHint(action, message)
   if (ofSetup) return ofSetup
+  if (kind === 'explicit') return denialHint(kind, action)
   if (!action) return 'This run’s role lacks a permission. policies/README.md lists what each action needs.'
   const files = policyFilesWith(permissions, action)
   if (!files.length) return `This run’s role lacks ${action}, which is not part of rke2-action’s policies.`
-  return `This run’s role lacks ${action} for this resource. Add rke2-action’s policy to it (${files.join(', ')}), and check that no permissions boundary or organization policy denies it.`
+  const forReaders =
+    action === 'ssm:StartSession'
+      ? ' Those make it an administrator of the cluster. For somebody who may only read, see docs/team-access.md.'
+      : ''
+  return `This run’s role lacks ${action} for this resource. Add rke2-action’s policy to it (${files.join(', ')}).${forReaders}`
 }
 
 const proxyIn = (error: unknown) => (error as { proxy?: string } | undefined)?.proxy
@@ -48,11 +60,11 @@ function proxyHint(error: unknown): string {
 /** The roles of `setup` have all our policies, so the advice to add one would be wrong. */
 function setupHint(action: string | undefined, message: string): string | undefined {
   const role = setupRoleIn(message)
-  if (!role || message.includes('service control policy')) return undefined
+  if (!role) return undefined
   if (role === 'pull-request')
     return `The role for pull requests only works on clusters and saves whose name starts with ${PULL_REQUEST_PREFIX}, and in the regions of the stack’s parameter PullRequestRegions, by default the stack’s own. Use such a name and region. If the stack is from an earlier release, run setup and deploy it again. docs/aws-account.md lists what else needs the role for the default branch.`
   if (action === 'iam:PutRolePolicy' || action === 'iam:CreateRole')
-    return 'This run’s role only creates and changes roles that have the permissions boundary of its stack. Remove the input permissions-boundary. For a cluster that was created without the stack, see "Clusters from before the stack" in docs/aws-account.md.'
+    return 'This run’s role only creates and changes roles that have the permissions boundary and the path of its stack. Remove the inputs permissions-boundary and iam-path. For a cluster that was created without the stack, see "Clusters from before the stack" in docs/aws-account.md.'
   return 'The stack from rke2-action setup does not allow this. After an update of rke2-action, run setup and deploy the stack again. docs/aws-account.md lists what needs more.'
 }
 

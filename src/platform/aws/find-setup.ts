@@ -1,4 +1,4 @@
-import { GetRoleCommand, paginateListRoles } from '@aws-sdk/client-iam'
+import { GetRoleCommand, paginateListRoles, type Role } from '@aws-sdk/client-iam'
 import { policySource } from '../../decisions/permissions/policy-source.ts'
 import { setupRoleIn, setupTags } from '../../decisions/permissions/repository.ts'
 import type { Tags } from '../../decisions/state/tags.ts'
@@ -9,19 +9,34 @@ import { allPages } from './pages.ts'
 import { findRole } from './roles.ts'
 import { tagsOf } from './tag-list.ts'
 
-/** The ARNs of the boundary and the key that the caller's role has in its tags. Empty for a user, and for a role that may not read itself. */
-export async function findSetup({
+/** What the caller's role has in its tags. Empty for a user, and for a role that may not read itself. */
+export interface SetupOfRole {
+  /** ARNs. */
+  readonly boundary?: string | undefined
+  readonly kmsKey?: string | undefined
+  readonly isBoundaryForeign?: boolean
+  readonly iamPath?: string | undefined
+}
+
+export async function findSetup(aws: Pick<AwsClients, 'iam' | 'sts'>): Promise<SetupOfRole> {
+  const tags = tagsOf((await findCallerRole(aws))?.Tags)
+  return {
+    boundary: tags[setupTags.boundary],
+    kmsKey: tags[setupTags.kmsKey],
+    isBoundaryForeign: tags[setupTags.foreignBoundary] === 'true',
+    iamPath: tags[setupTags.iamPath],
+  }
+}
+
+/** Undefined for a user, and for a role that may not read itself. */
+export async function findCallerRole({
   iam,
   sts,
-}: Pick<AwsClients, 'iam' | 'sts'>): Promise<Partial<Record<'boundary' | 'kmsKey', string | undefined>>> {
+}: Pick<AwsClients, 'iam' | 'sts'>): Promise<Role | undefined> {
   const RoleName = policySource((await callerIdentity(sts)).arn)?.role
-  if (!RoleName) return {}
-  const found = await ignoreErrors(
-    ['AccessDenied', 'NoSuchEntity'],
-    iam.send(new GetRoleCommand({ RoleName })),
-  )
-  const tags = tagsOf(found?.Role?.Tags)
-  return { boundary: tags[setupTags.boundary], kmsKey: tags[setupTags.kmsKey] }
+  if (!RoleName) return undefined
+  const call = iam.send(new GetRoleCommand({ RoleName }))
+  return (await ignoreErrors(['AccessDenied', 'NoSuchEntity'], call))?.Role
 }
 
 /** What the caller can learn about the KMS keys of the account's stacks. */
@@ -46,8 +61,10 @@ export async function findSetupKey(
     allPages(paginateListRoles({ client: iam }, { MaxItems: 1000 }), 'Roles'),
   )
   let isHidden = !roles
-  // Jobs can create roles only below another path, so none can pass its own key off as a stack's.
-  const ofStacks = (roles ?? []).filter(({ Arn = '' }) => /:role\/ci-[a-z0-9-]+-[0-9a-f]{8}$/.test(Arn))
+  // Every role that a job can create has /rke2- in its ARN, so none can pass its own key off as a stack's.
+  const ofStacks = (roles ?? []).filter(
+    ({ Arn = '' }) => /\/ci-[a-z0-9-]+-[0-9a-f]{8}$/.test(Arn) && !Arn.includes('/rke2-'),
+  )
   for (const { RoleName = '' } of ofStacks) {
     const tags = await ignoreErrors(
       ['AccessDenied'],
@@ -61,12 +78,13 @@ export async function findSetupKey(
   return { otherRegion, isHidden }
 }
 
-/** The tags of the caller's role, if it is this role of a stack. For any other caller IAM is not asked. */
+/** The tags of the caller's role, if it is a stack's, and the one that is asked for. For any other caller IAM is not asked. */
 export async function findStackTags(
   { iam, sts }: Pick<AwsClients, 'iam' | 'sts'>,
-  role: 'main' | 'pull-request',
+  role?: 'main' | 'pull-request',
 ): Promise<Tags> {
   const { arn } = await callerIdentity(sts)
-  const name = setupRoleIn(arn) === role ? policySource(arn)?.role : undefined
+  const own = setupRoleIn(arn)
+  const name = own && own === (role ?? own) ? policySource(arn)?.role : undefined
   return name ? tagsOf((await findRole(iam, name))?.Role?.Tags) : {}
 }

@@ -6,12 +6,14 @@ import { firstLineOf, messageOf, UserError } from '../../runtime/errors.ts'
 import { fetchWithRetry } from '../../runtime/http-request.ts'
 import type { Log } from '../../runtime/log.ts'
 import { currentAccount, renewWith } from '../aws/account.ts'
+import { optional } from '../aws/call-options.ts'
 import { type AwsClients, awsClients } from '../aws/clients.ts'
-import { assumeRoleByToken, callerIdentity, type Identity } from '../aws/identity.ts'
+import { findCallerRole } from '../aws/find-setup.ts'
+import { assumeRoleByToken, callerIdentity } from '../aws/identity.ts'
 import { outagesOfRun, TIMEOUT_SECONDS } from '../aws/outages.ts'
 import { skipOutages } from '../aws/skip-outages.ts'
 
-/** The role of the job's credentials. A session's ARN lacks the path of the role, so a role with a path can't be assumed again. */
+/** The role of the job's credentials. */
 export interface JobRole {
   readonly roleArn: string
   readonly sessionName: string
@@ -19,11 +21,14 @@ export interface JobRole {
 }
 
 /** Undefined if the credentials are not those of a role. */
-export function jobRoleOf({ arn, partition }: Identity): JobRole | undefined {
-  const { role, arn: roleArn } = policySource(arn) ?? {}
-  if (!role || !roleArn) return undefined
+export async function findJobRole(aws: AwsClients): Promise<JobRole | undefined> {
+  const { arn, partition } = await callerIdentity(aws.sts)
+  const { role, arn: withoutPath } = policySource(arn) ?? {}
+  if (!role || !withoutPath) return undefined
+  // A session's ARN lacks the path of its role. Most roles have none, so the run goes on if IAM doesn't answer.
+  const found = await findCallerRole({ ...aws, iam: optional(aws.iam) }).catch(() => undefined)
   const audience = partition === 'aws-cn' ? 'sts.amazonaws.com.cn' : 'sts.amazonaws.com'
-  return { roleArn, sessionName: arn.split('/').at(-1) ?? '', audience }
+  return { roleArn: found?.Arn ?? withoutPath, sessionName: arn.split('/').at(-1) ?? '', audience }
 }
 
 const RENEWAL_VARIABLE = 'RKE2_ACTION_RENEW_CREDENTIALS'
@@ -37,7 +42,7 @@ export const hasIdentityToken = (env: NodeJS.ProcessEnv) =>
  * carry their limits themselves. Any value but `true` turns renewal off, so that a typing error can't widen the job's rights.
  */
 export function mayRenew(env: NodeJS.ProcessEnv, { roleArn }: JobRole): boolean {
-  const isOfSetup = setupRoleIn(`${roleArn.replace(':role/', ':assumed-role/')}/`) !== undefined
+  const isOfSetup = setupRoleIn(`${roleArn.replace(/:role.*\//, ':assumed-role/')}/`) !== undefined
   const isAllowed = (env[RENEWAL_VARIABLE] || String(isOfSetup)).toLowerCase() === 'true'
   // A local cloud has keys of its own.
   return isAllowed && hasIdentityToken(env) && !currentAccount().endpoint
@@ -80,7 +85,7 @@ export async function allowRenewalOfCaller(aws: AwsClients, options: RenewalOpti
   const { env, log } = options
   if (!hasIdentityToken(env) || !env['AWS_SESSION_TOKEN'] || env['AWS_PROFILE']) return
   try {
-    const role = jobRoleOf(await callerIdentity(skipOutages(aws, ['sts']).sts))
+    const role = await findJobRole(skipOutages(aws, ['sts']))
     if (role && mayRenew(env, role)) allowRenewal(role, aws.region, options)
   } catch (error) {
     log.warning(`the credentials will not be renewed, because their role is unknown: ${firstLineOf(error)}`)

@@ -20,7 +20,7 @@ interface Run {
 
 /**
  * Reads the defaults from the stack of `setup`. Every new cluster in the stack's region gets its KMS key, and then keeps it. The permissions
- * boundary applies only if the run uses one of the stack's roles, and is not stored, because it belongs to the role of the run.
+ * boundary and the path apply only if the run uses one of the stack's roles. The boundary is not stored, because it belongs to the role of the run.
  * @throws UserError if a new cluster would go without the key although the account has, or may have, a stack
  */
 export async function readSetupDefaults(
@@ -35,12 +35,14 @@ export async function readSetupDefaults(
   if (!ofRole) return {}
   // A profile of the user's own brings its role.
   const boundary = settings['instance-profile'] ? undefined : ofRole.boundary
-  if (!isNew || settings['kms-key']) return { boundary }
+  if (!isNew) return { boundary }
+  const ofRoles = { boundary, iamPath: settings['instance-profile'] ? undefined : ofRole.iamPath }
+  if (settings['kms-key']) return ofRoles
   const { arn, otherRegion, isHidden } = await findSetupKey(aws, ofRole)
-  if (arn) return { kmsKey: arn, boundary }
+  if (arn) return { ...ofRoles, kmsKey: arn }
   if (otherRegion) throw keyInOtherRegion(otherRegion, aws.region)
   if (isHidden) throw hiddenSetupKey(`, or set ${settingOf('kms-key', 'ARN')}. Nothing was changed`)
-  return { boundary }
+  return ofRoles
 }
 
 const keyInOtherRegion = (keyRegion: string, region: string) =>

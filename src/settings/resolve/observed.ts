@@ -33,7 +33,7 @@ export interface Observed {
   /** The version of RKE2 on its first server. */
   readonly rke2Version: string | undefined
   /** The defaults from the stack of `setup`. */
-  readonly setup: { readonly kmsKey?: string | undefined; readonly boundary?: string | undefined }
+  readonly setup: Readonly<Partial<Record<'kmsKey' | 'boundary' | 'iamPath', string | undefined>>>
   readonly region: string
   /** Whether machines cost nothing in this cloud. */
   readonly isFreeCloud: boolean

@@ -61,7 +61,7 @@ export interface Resolved {
  * A setting that can't change while the cluster exists keeps its stored value, and another one is a fault.
  */
 export function resolve(request: Requested, observed: Observed, intent: Intent): Resolved {
-  const current = withoutSettings(withSetupKey(observed), request.unused ?? [])
+  const current = withoutSettings(withSetupDefaults(observed), request.unused ?? [])
   const inherited = inheritedFromBackup(request, observed)
   const appliesAll = intent === 'apply'
   const omitted = findOmitted(request, observed)
@@ -100,8 +100,10 @@ const broughtAlong = (given: KnownSettings, settings: KnownSettings, intent: Int
     ...Object.entries(given).map(([name, value]) => findEntry(name)?.brings?.(value, { settings, intent })),
   )
 
-const withSetupKey = ({ current, setup: { kmsKey } }: Observed): StoredSettings =>
-  kmsKey ? { ...current, settings: { ...current.settings, 'kms-key': kmsKey } } : current
+const withSetupDefaults = ({ current, setup: { kmsKey, iamPath } }: Observed): StoredSettings => ({
+  ...current,
+  settings: { ...current.settings, ...knownOf({ 'kms-key': kmsKey, 'iam-path': iamPath }) },
+})
 
 /** A deployment may not delete the parameter, so an empty file takes the place of a removed one. */
 const resolveRegistries = (chosen: KnownSettings, { registries }: Observed): string =>

@@ -25,6 +25,8 @@ test.each(['aws', 'aws-cn', 'aws-us-gov'])(
       PullRequestRegions: `${'ap-southeast-1,'.repeat(39)}eu-west-1`,
       PullRequestVpc: 'vpc-0123456789abcdef0',
       RepositoryId: '1234567890',
+      IamPath: `/${'p'.repeat(62)}/`,
+      CompanyBoundary: `arn:${partition}:iam::123456789012:policy/${'b'.repeat(200)}`,
     }
     const resources = Object.values(resolveStack({ ...PLACE, partition }, parameters, repository))
     expect(JSON.stringify(resources)).not.toMatch(partition === 'aws' ? /undefined/ : /undefined|arn:aws:/)

@@ -2,7 +2,7 @@ import { models } from '../wire/models.ts'
 import { SIGNING_NAMES } from '../wire/router.ts'
 import { AwsFault, type Call, type ServiceName } from '../wire/service.ts'
 import { type Rights, rightsOf, userRights } from '../world/customer-policy.ts'
-import { decideWithin, type Question } from '../world/policy.ts'
+import { type Answer, decide, decideWithin, type Question } from '../world/policy.ts'
 import type { World } from '../world/world.ts'
 import type { Demand } from './authorization/demand.ts'
 import { OPEN, rules } from './authorization/rules.ts'
@@ -18,8 +18,8 @@ export function authorize(world: World, call: Call, input: Readonly<Record<strin
   if (OPEN.includes(action)) return
   const session = principalOf(world, call)
   const rights = session ? rightsOf(world, session.roleName) : userRights(world)
-  if (!rights) return
   const rule = rules[call.service][call.operation]
+  if (!rights && !(rule && world.orgPolicy)) return
   if (!rule)
     throw accessDenied(call.service, `the local cloud can't evaluate ${action} against a role's policies`)
   const principal = session ?? accountUser(world)
@@ -36,25 +36,41 @@ export function authorizeAction(
 ): void {
   const session = principalOf(world, call)
   const rights = session ? rightsOf(world, session.roleName) : userRights(world)
-  if (!rights) return
   const principal = session ?? accountUser(world)
   const question = { action, resource, keys: { ...keys, ...commonKeys(world, call, principal) } }
-  const decision = decideWithin(rights.policies, rights.boundary, question)
+  const decision = decideFor(world, rights, question)
   if (decision.answer !== 'allowed')
     throw new AwsFault('AccessDenied', sentence(principal, question, decision), { status: 403 })
+}
+
+const KINDS = {
+  organization: 'service control policy',
+  boundary: 'permissions boundary',
+  policy: 'identity-based policy',
+}
+
+interface Decision {
+  readonly answer: Answer
+  readonly by: keyof typeof KINDS
+}
+
+/** The organization's policy comes first. @param rights undefined for a caller that may do everything else */
+function decideFor({ orgPolicy }: World, rights: Rights | undefined, question: Question): Decision {
+  const answer = orgPolicy ? decide([orgPolicy], question) : 'allowed'
+  if (answer !== 'allowed' || !rights) return { answer, by: 'organization' }
+  return decideWithin(rights.policies, rights.boundary, question)
 }
 
 function grant(
   world: World,
   call: Call,
   principal: Principal,
-  { policies, boundary }: Rights,
+  rights: Rights | undefined,
   { or, ...demand }: Demand & { action: string },
 ): void {
   const question = { ...demand, keys: { ...demand.keys, ...commonKeys(world, call, principal) } }
-  const decision = decideWithin(policies, boundary, question)
-  const isAllowed = (action: string) =>
-    decideWithin(policies, boundary, { ...question, action }).answer === 'allowed'
+  const decision = decideFor(world, rights, question)
+  const isAllowed = (action: string) => decideFor(world, rights, { ...question, action }).answer === 'allowed'
   if (decision.answer !== 'allowed' && !(or && isAllowed(or)))
     throw accessDenied(call.service, sentence(principal, question, decision))
   // From now on the service-linked role exists.
@@ -78,15 +94,11 @@ const commonKeys = (
 })
 
 /** "Access denied error message examples" of the IAM user guide. */
-function sentence(
-  { arn }: Principal,
-  { action, resource }: Question,
-  { answer, by }: ReturnType<typeof decideWithin>,
-): string {
-  const kind = by === 'boundary' ? 'permissions boundary' : 'identity-based policy'
+function sentence({ arn }: Principal, { action, resource }: Question, { answer, by }: Decision): string {
+  const kind = KINDS[by]
   const because =
     answer === 'denied'
-      ? `with an explicit deny in ${by === 'boundary' ? 'a' : 'an'} ${kind}`
+      ? `with an explicit deny in ${by === 'policy' ? 'an' : 'a'} ${kind}`
       : `because no ${kind} allows the ${action} action`
   return `User: ${arn} is not authorized to perform: ${action} on resource: ${resource} ${because}`
 }

@@ -54,6 +54,8 @@ export interface World {
   readonly ebsKeys: Map<string, string>
   /** Policy of the account's user. Without one everything is allowed. */
   readonly userPolicy: Policy | undefined
+  /** The organization's service control policy, which limits every caller. */
+  readonly orgPolicy: Policy | undefined
   readonly cipher: Cipher
   readonly network: Network
   /** Number of calls by `service:Operation`. */
@@ -120,6 +122,7 @@ export interface WorldOptions {
   /** Default false. */
   isNewAccount?: boolean
   userPolicy?: Policy | undefined
+  orgPolicy?: Policy | undefined
   /** Called for each injected fault. */
   onFault?: (fault: TriggeredFault) => void
 }
@@ -137,6 +140,7 @@ export function createWorld({
   throttles = false,
   isNewAccount = false,
   userPolicy,
+  orgPolicy,
   onFault,
   vpcPrefix,
 }: WorldOptions): World {
@@ -155,6 +159,7 @@ export function createWorld({
     firstLaunches: new Map(),
     ebsKeys: new Map(),
     userPolicy,
+    orgPolicy,
     cipher: createCipher(),
     calls: new Map(),
     tags: new Map(),
