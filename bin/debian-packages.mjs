@@ -27,28 +27,37 @@ export function installIfRoot(packagesByProgram) {
 }
 
 /** Puts the files of a package into a folder. Needs no root. */
-export function unpackPackage(name, folder) {
+export const unpackPackage = (name, folder) => unpack(name, folder, ['download', name])
+
+/** The same for several packages, with the libraries that this machine lacks for them. */
+export function unpackWithDependencies(names, folder) {
+  const install = ['install', '-y', '--download-only', '--reinstall', '--no-install-recommends']
+  unpack(names.join(', '), folder, ['-o', 'Debug::NoLocking=1', ...install, ...names])
+}
+
+function unpack(name, folder, command) {
   requireApt(name)
   say(`fetching ${name} (Debian package, unpacked into the cache, not installed)`)
   const scratch = mkdtempSync(join(tmpdir(), 'rke2-action-apt-'))
   try {
-    download(name, scratch)
-    const archive = readdirSync(scratch).find((file) => file.endsWith('.deb'))
-    if (!archive) throw new Error(`apt-get downloaded no file for ${name}`)
-    run('dpkg-deb', ['-x', join(scratch, archive), folder])
+    download(command, scratch)
+    const archives = readdirSync(scratch, { recursive: true }).filter((file) => file.endsWith('.deb'))
+    if (!archives.length) throw new Error(`apt-get downloaded no file for ${name}`)
+    for (const archive of archives) run('dpkg-deb', ['-x', join(scratch, archive), folder])
   } finally {
     rmSync(scratch, { recursive: true, force: true })
   }
 }
 
-function download(name, cwd) {
+function download(command, cwd) {
+  const ownCache = ['-qq', '-o', `Dir::Cache=${cwd}`]
   try {
-    aptGet(['download', '-qq', name], { cwd, stdio: 'ignore' })
+    aptGet([...ownCache, ...command], { cwd, stdio: 'ignore' })
   } catch {
     // The machine's package lists are missing or old, and only root may update those.
     mkdirSync(join(cwd, 'lists/partial'), { recursive: true })
-    const ownLists = ['-qq', '-o', `Dir::State::Lists=${cwd}/lists`, '-o', `Dir::Cache=${cwd}`]
+    const ownLists = [...ownCache, '-o', `Dir::State::Lists=${cwd}/lists`]
     aptGet([...ownLists, 'update'])
-    aptGet([...ownLists, 'download', name], { cwd })
+    aptGet([...ownLists, ...command], { cwd })
   }
 }

@@ -1,7 +1,7 @@
 import { installIfRoot } from './debian-packages.mjs'
 import { ensureGithubDescription } from './github-description.mjs'
 import { addSystemFoldersToPath, run } from './set-up.mjs'
-import { ensureAct, ensureNode24 } from './tools.mjs'
+import { ensureAct, ensureNode24, ensureSquid } from './tools.mjs'
 
 /** What the local cloud starts: the Debian package of each program. */
 export const CLOUD_PROGRAMS = {
@@ -34,4 +34,5 @@ export function fetchTestTools() {
   ensureGithubDescription()
   ensureAct()
   ensureNode24()
+  ensureSquid()
 }

@@ -1,6 +1,6 @@
 import { dirname, join } from 'node:path'
 import { createOnce } from './create-once.mjs'
-import { unpackPackage } from './debian-packages.mjs'
+import { unpackPackage, unpackWithDependencies } from './debian-packages.mjs'
 import { cache, has, run, say } from './set-up.mjs'
 
 // What checks and runs workflows and scripts and is no npm package, fetched once into the cache.
@@ -30,6 +30,16 @@ export function ensureNode24() {
     run('npm', ['install', '--loglevel=error', '--no-save', '--prefix', draft, `node@${NODE}`])
   })
   return dirname(program)
+}
+
+/** A folder with the files of Squid, a proxy that can inspect TLS. */
+export function ensureSquid() {
+  const folder = join(cache, 'squid')
+  const packages = ['squid-openssl', 'squid-common', 'squid-langpack']
+  createOnce(folder, 'usr/lib/squid/security_file_certgen', (draft) =>
+    unpackWithDependencies(packages, draft),
+  )
+  return folder
 }
 
 /** The path of zizmor: a program inside a Python wheel, as act is. */

@@ -36,7 +36,7 @@ export async function describeMissingCluster(
     return `${cluster} has resources in ${aws.region}, but no machines. They were never launched, have lost the tag ${tagKeys.cluster}, or were deleted or deregistered${orExpired}. If they still exist, restore that tag, or invite your own machines again. Otherwise you can restore its backups under the same name. To delete what remains, with its volumes, run ${step('teardown', view.isProtected ? { protect: false } : {})}.`
   const others = names.length ? `Existing clusters: ${names.join(', ')}.` : 'The region has no clusters.'
   const listing = failedSearches.length && !names.length ? 'Existing clusters could not be listed.' : others
-  return `no cluster ${cluster} was found in ${aws.region}${didYouMean(cluster, names) || '.'} ${listing} Check that you mean ${await describeAccount(aws)}.`
+  return `no cluster ${cluster} was found in ${aws.region}${didYouMean(cluster, names) || '.'} ${listing} Check aws-region and your credentials too: this is ${await describeAccount(aws)}.`
 }
 
 /** @throws UserError that lists the existing clusters when this one has no machines */

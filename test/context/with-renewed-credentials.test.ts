@@ -67,6 +67,14 @@ test('by default, a role of setup is assumed again', async () => {
   expect((await callLater({ expired: true })).errors).toEqual([])
 })
 
+test('a role of setup with a path is assumed again by its whole ARN', async () => {
+  delete process.env['RKE2_ACTION_RENEW_CREDENTIALS']
+  Object.assign(job.state, { role: 'ci-acme-shop-d3edcbd8', path: '/teams/shop/' })
+  expect((await callLater({ expired: true })).renewals[1]).toContain(
+    ':role/teams/shop/ci-acme-shop-d3edcbd8 ',
+  )
+})
+
 test('a failed renewal is a warning with the consequence, and the call fails as expired', async () => {
   job.state.tokenStatus = 403
   const { errors, lines } = await callLater({ expired: true })

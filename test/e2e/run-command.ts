@@ -4,7 +4,7 @@ import type { Cloud } from './cloud.ts'
 
 type Account = Pick<Cloud, 'endpoint' | 'env'>
 
-const settings = ({ endpoint, env }: Account) => ({
+export const settingsOf = ({ endpoint, env }: Account) => ({
   endpoint,
   region: 'eu-west-1',
   credentials: {
@@ -13,8 +13,12 @@ const settings = ({ endpoint, env }: Account) => ({
   },
 })
 
-export const ec2 = (cloud: Account) => new EC2Client(settings(cloud))
-export const ssm = (cloud: Account) => new SSMClient(settings(cloud))
+export const ec2 = (cloud: Account) => new EC2Client(settingsOf(cloud))
+export const ssm = (cloud: Account) => new SSMClient(settingsOf(cloud))
+
+/** Calls operations by their names. @param commands the exports of the client's package */
+export const sender = (client, commands) => (operation: string, input: object) =>
+  client.send(new commands[`${operation}Command`](input))
 
 /** Instance ids by node name, of machines that are not terminated. */
 export async function machines(cloud: Account): Promise<Record<string, string>> {

@@ -1,5 +1,6 @@
 import { expect, test } from '@jest/globals'
 import { entries } from '../../src/settings/table/inputs.ts'
+import { issueCertificate } from '../issue-certificate.ts'
 import { HASHED_SETTINGS, SHARED_TOKEN } from '../migrations/recordings.ts'
 import { ONE, running, start } from './running.ts'
 
@@ -97,6 +98,8 @@ const BY_REPLACEMENT: Changes = {
       onAll('agent', ({ instanceId }) => played.world.instances.get(instanceId).spotRequestId)(played),
   ],
   'node-setup': ['modprobe nfs', onAll('', ({ setup }) => setup === 'modprobe nfs')],
+  'node-proxy': ['http://proxy.corp:3128', /replace shop-agent-1 .*node-proxy/],
+  'node-ca': [issueCertificate(['Company']).cert, /replace shop-agent-1 .*node-ca/],
   'volume-size': ['50', onAll('', ({ volumeSize }) => volumeSize === 50)],
   image: ['amazon-linux-2023', /replace shop-agent-1 .*image/],
 }

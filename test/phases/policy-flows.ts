@@ -21,6 +21,7 @@ import { NEVER } from '../../src/decisions/state/expiry.ts'
 import { tagKeys } from '../../src/decisions/state/tags.ts'
 import { findApiServers } from '../../src/features/api-access/session-process.ts'
 import { configureBackups } from '../../src/features/backups/configure-backups.ts'
+import { retag } from '../../src/features/changes/retag.ts'
 import { uploadObject } from '../../src/features/container-images/upload-object.ts'
 import { bakeImage, chooseRecipe } from '../../src/features/machine-images/create-image.ts'
 import { inviteWith } from '../../src/features/own-machines/invite-machines.ts'
@@ -360,6 +361,10 @@ export const flows: Readonly<Record<PolicyRole, Flow>> = {
   restrict: {
     before: async ({ nextRun }) => runPhases([provisionNodes], await nextRun(OPEN)),
     run: restrict,
+  },
+  tags: {
+    before: async ({ nextRun }) => runPhases([provisionNodes], await nextRun({ tags: 'team=web' })),
+    run: async ({ nextRun }) => retag(await nextRun({ tags: 'owner=shop' }), { removed: ['team'] }),
   },
   bake: { before: async () => {}, run: bakeTwice },
   save: { before: async ({ nextRun }) => runPhases(clusterPhases, await nextRun(ON_DEMAND)), run: saveTwice },

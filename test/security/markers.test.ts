@@ -5,6 +5,7 @@ import { expect, test } from '@jest/globals'
 import { attempt } from '../../src/runtime/attempt.ts'
 import { entries } from '../../src/settings/table/inputs.ts'
 import { dockerFiles, imageOf, writeArchive } from '../features/container-images/make-archive.ts'
+import { issueCertificate } from '../issue-certificate.ts'
 import { keyOf, MAIN } from './stack.ts'
 import { withStack } from './with-stack.ts'
 
@@ -18,6 +19,8 @@ const object = (kind: string, rest: object, apiVersion = 'v1') => ({
   metadata: { name: 'shop', namespace: 'default' },
   ...rest,
 })
+
+const COMPANY_CA = issueCertificate([MARKER]).cert
 
 /** The inputs that take free text, each with a marker. `round` makes the values differ, so that a run has a change to describe. */
 function settingsOf(round: number) {
@@ -34,6 +37,8 @@ function settingsOf(round: number) {
     'artifact-url': url('mirror.example'),
     'channel-url': url('channels.example'),
     'address-url': url('address.example'),
+    'node-proxy': `http://ci:${secret}@proxy.example:3128`,
+    'node-ca': `${secret}\n${COMPANY_CA}`,
     'node-setup': `export DB_PASS=${secret}`,
     'node-groups': [{ name: 'db', count: 1, 'node-setup': `echo ${secret}` }],
     'rke2-config': { 'kubelet-arg': [`root-dir=/var/lib/kubelet`], 'etcd-extra-env': [`PASSWORD=${secret}`] },

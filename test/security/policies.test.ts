@@ -43,6 +43,7 @@ const BENEATH: Partial<Readonly<Record<PolicyRole, readonly PolicyRole[]>>> = {
   images: ['deploy'],
   protect: ['deploy'],
   restrict: ['deploy'],
+  tags: ['deploy'],
 }
 
 const withThoseBeneath = (role: PolicyRole): PolicyRole[] => [...(BENEATH[role] ?? []), role]
@@ -112,6 +113,9 @@ const NOT_REACHED: Readonly<Record<PolicyRole, readonly string[]>> = {
   images: [],
   protect: [],
   restrict: [],
+  tags: ['AddTagsToResource', 'RemoveTagsFromResource'].map(
+    (action) => `ssm:${action} on ssm:*:*:managed-instance/*`,
+  ),
   access: SESSIONS,
   // The second is for clusters with backups, as in restorable.test.ts.
   verify: [CONSOLE, 'ssm:DescribeParameters on *'],

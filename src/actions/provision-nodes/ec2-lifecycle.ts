@@ -14,7 +14,6 @@ import {
   isStaying,
 } from '../../decisions/state/nodes.ts'
 import { clusterTags } from '../../decisions/state/tags.ts'
-import { isPublicSource } from '../../decisions/values/version.ts'
 import { adoptBalancer } from '../../phases/balancer/adopt-balancer.ts'
 import { ensureBalancer, ensureTargets } from '../../phases/balancer/ensure-balancer.ts'
 import { confirmExpiry } from '../../phases/lifetime/ensure-expiry.ts'
@@ -22,12 +21,14 @@ import { ensureProtection } from '../../phases/lifetime/ensure-protection.ts'
 import type { MachineLifecycle } from '../../phases/machine-lifecycle.ts'
 import { awaitReady } from '../../phases/nodes/await-ready.ts'
 import { startDownload } from '../../phases/nodes/install-on.ts'
+import { setProxy } from '../../phases/nodes/set-proxy.ts'
 import { setUpNodes } from '../../phases/nodes/set-up-nodes.ts'
 import { tryUnlocking } from '../../platform/aws/dry-run.ts'
 import type { Image } from '../../platform/aws/find-image.ts'
 import { findProtections } from '../../platform/aws/instance-protection.ts'
 import { ignoreSkipped, skipOutages } from '../../platform/aws/skip-outages.ts'
 import type { TargetGroup } from '../../platform/balancer/network-balancer.ts'
+import { downloadsAtBoot } from '../../platform/nodes/boot.ts'
 import { runTogether } from '../../platform/nodes/run-together.ts'
 import { allOf } from '../../runtime/all-of.ts'
 import { nodesAre } from '../../runtime/events.ts'
@@ -82,6 +83,7 @@ async function provision(context: ResolvedContext): Promise<void> {
     securityGroup: groups.nodes,
     instanceProfiles,
     balancer: balancer?.dnsName,
+    region: context.aws.region,
     tags,
     expiresAt: owner.expiresAt,
   })
@@ -96,9 +98,11 @@ async function provision(context: ResolvedContext): Promise<void> {
   if (balancer) await adoptBalancer(context, balancer.dnsName, formerServers)
   if (launched.length) await warnAboutLostRegistries(context, { servers: formerServers, agents: [] })
   warnAboutExtraMachines(context, nodes)
+  const addresses = [...network.subnets.map(({ cidr }) => cidr), ...(balancer ? [balancer.dnsName] : [])]
+  await setProxy(context, allNodes(nodes), addresses)
   await setUpNodes(context, allNodes(nodes))
   // The disks of a copy have RKE2.
-  if (!isPublicSource(context.spec.artifactUrl) && !context.copy)
+  if (!downloadsAtBoot(context.spec) && !context.copy)
     await startDownload(context, launched, chosen.rke2Version)
 }
 

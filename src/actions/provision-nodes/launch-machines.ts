@@ -25,6 +25,7 @@ export interface LaunchSettings {
   readonly instanceProfiles: Readonly<Record<Role, string>>
   /** DNS name of the load balancer, if there is one. */
   readonly balancer?: string | undefined
+  readonly region: string
   readonly tags: Tags
   /** Milliseconds since the epoch. */
   readonly expiresAt: number
@@ -96,9 +97,9 @@ function launchAt(
     subnetId: required(subnet, `the subnet in ${option.zone}`).id,
     securityGroupIds: [settings.securityGroup, ...spec.securityGroupIds],
     instanceProfile: settings.instanceProfiles[planned.role],
-    userData: bootScript({
+    userData: bootScript(spec, {
       version: rke2Version,
-      artifactUrl: spec.artifactUrl,
+      region: settings.region,
       expiresAt: settings.expiresAt,
     }),
     ...(stops && { stopsOnShutdown: true }),

@@ -10,6 +10,7 @@ import {
   unreachableArtifacts,
   unreachableBalancer,
 } from '../../decisions/network/egress.ts'
+import { isAgentBehindProxy } from '../../decisions/network/proxy-settings.ts'
 import {
   allowsPrivateDns,
   findGatewayEndpoints,
@@ -49,6 +50,7 @@ export async function planEndpoints(context: Context, network: Network): Promise
   const unreachable = spec.loadBalancer === 'internet-facing' && unreachableBalancer(network.subnets, tables)
   if (unreachable)
     throw refusal(unreachable, 'Set subnet-ids to public subnets, or set load-balancer: internal.')
+  if (isAgentBehindProxy(spec)) return NO_ENDPOINTS
   // Only subnets without a route to the internet need endpoints.
   if (!isolationOf(spec.clusterName, network.subnets, tables, []).subnets.length)
     return withoutEndpoints(context)
@@ -92,12 +94,12 @@ async function validateIsolation(
   { vpcId }: Network,
   isolation: Isolation,
 ): Promise<void> {
-  const artifacts = unreachableArtifacts(isolation, spec)
+  const artifacts = !spec.nodeProxy && unreachableArtifacts(isolation, spec)
   if (artifacts)
     throw refusal(
       artifacts,
       publicAddressHint(isolation) ??
-        'Set artifact-url to a mirror that they can reach, such as an S3 bucket, or add a route to a NAT gateway.',
+        'Set artifact-url to a mirror that they can reach, such as an S3 bucket, or add a route to a NAT gateway. Behind a proxy, set node-proxy.',
     )
   if (isolation.faults.length)
     throw new UserError(isolation.faults.join('\n'), {
@@ -115,7 +117,7 @@ async function validateIsolation(
     throw refusal(
       describeIsolation(isolation, vpcId),
       publicAddressHint(isolation) ??
-        'Set create-endpoints: true, or create those endpoints yourself, or add a route to a NAT gateway.',
+        `Set create-endpoints: true, or create those endpoints yourself, or add a route to a NAT gateway. ${spec.nodeProxy ? 'The SSM agent can’t use a proxy that needs a login, which would have to be in the machines’ user data.' : 'Behind a proxy, set node-proxy.'}`,
     )
   if (await allowsPrivateDns(aws.ec2, vpcId)) return
   throw refusal(
@@ -139,7 +141,7 @@ async function planS3(
   { vpcId }: Network,
   { isolation, tables }: { isolation: Isolation; tables: readonly RouteTable[] },
 ): Promise<string[]> {
-  if (!isInS3(spec.artifactUrl)) return []
+  if (!isInS3(spec.artifactUrl) || (spec.nodeProxy && !spec.createEndpoints)) return []
   const tableIds = tablesWithoutS3(isolation.subnets, tables, await findGatewayEndpoints(aws.ec2, vpcId))
   if (!tableIds.length || spec.createEndpoints || isolation.through.length) return tableIds
   throw refusal(

@@ -27,7 +27,7 @@ export async function downCommand(action: typeof teardown, call: CommandCall): P
   )
   const { place, data, lifetime } = await describeLoss(inputs, { ...io, asOf: call.asOf }, canAsk(call))
   if (data && !signal.aborted) {
-    print(call, compact([place, lifetime, data]).join(' '))
+    print(call, compact([place, compact([lifetime, data]).join(' ')]).join('\n'))
     if (!(await confirmByName(inputs['cluster-name'], signal)) && !signal.aborted) {
       print(
         call,
@@ -36,7 +36,7 @@ export async function downCommand(action: typeof teardown, call: CommandCall): P
       return exitCodes.failed
     }
   } else if (lifetime && isLive(call) && !signal.aborted) {
-    print(call, `${place} ${lifetime} Deleting it in ${GRACE_SECONDS} s. Press Ctrl-C to keep it.`)
+    print(call, `${place}\n${lifetime} Deleting it in ${GRACE_SECONDS} s. Press Ctrl-C to keep it.`)
     await systemClock.sleep(GRACE_SECONDS * 1000, signal).catch(() => undefined)
   }
   if (!signal.aborted) return runCommand(action, call)

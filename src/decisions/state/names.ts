@@ -24,6 +24,8 @@ export const names = {
   imageUrl: (cluster: string) => `${OWN_PATH}${cluster}/image-url`,
   /** The script that joins a machine outside EC2. */
   joinScript: (cluster: string, role: MachineRole) => `${OWN_PATH}${cluster}/join-${role}`,
+  /** A part of the script that sets up the proxy before that one. */
+  proxyScript: (cluster: string, part: number) => `${OWN_PATH}${cluster}/join-proxy-${part}`,
   /** The client certificate of the load balancer's machines. */
   balancerIdentity: (cluster: string) => `${OWN_PATH}${cluster}/balancer`,
   registries: (cluster: string) => `${OWN_PATH}${cluster}/registries`,

@@ -87,6 +87,7 @@ const REFUSED: Refusals = {
     'protect=true',
     'hold-on-failure',
   ],
+  'the nodes download through this runner, which takes its proxy from HTTPS_PROXY': ['node-proxy'],
   'it needs an AWS service that the local cloud lacks': ['storage=ebs', 'cloud-provider=aws'],
   'your own machines can’t reach the local cloud': ['machines=own', 'topology=datacenter', 'topology=edge'],
 }

@@ -2,12 +2,13 @@ import type { Context } from '../../context/context.ts'
 import { reportCaller } from '../../context/open-context.ts'
 import { ownership } from '../../context/ownership.ts'
 import type { Phase } from '../../context/phase.ts'
+import { proxySettings } from '../../decisions/network/proxy-settings.ts'
 import { names } from '../../decisions/state/names.ts'
 import { MACHINE_ROLES, type MachineRole } from '../../decisions/state/nodes.ts'
 import { clusterTags, type Tags, tagKeys, timeTag } from '../../decisions/state/tags.ts'
 import { awsCode } from '../../platform/aws/errors.ts'
 import { createActivation, deleteActivation, findActivations } from '../../platform/aws/hybrid-nodes.ts'
-import { deleteParameters, ensureSecret, findParameters } from '../../platform/aws/parameters.ts'
+import { deleteParameters, ensureSecret, findParameters, writeSecret } from '../../platform/aws/parameters.ts'
 import { retry } from '../../platform/aws/retry.ts'
 import { ec2Machines } from '../../platform/machines/ec2.ts'
 import { UserError } from '../../runtime/errors.ts'
@@ -15,7 +16,7 @@ import { step, thisStep } from '../../runtime/next-step.ts'
 import { pluralize } from '../../runtime/pluralize.ts'
 import type { ClusterSpec } from '../../settings/table/spec.ts'
 import { ensureHybridRoles } from './ensure-hybrid-roles.ts'
-import { joinCommand, joinScript } from './machine-scripts.ts'
+import { joinCommand, joinScript, proxyScriptParts } from './machine-scripts.ts'
 import { registeredMachines, wantedMachines } from './registered-machines.ts'
 
 /** For a running cluster: the size to invite for, and the seconds that the invitation lasts. By default those of the cluster. */
@@ -43,6 +44,7 @@ export const inviteWith = (options: InvitationOptions): Phase => ({
     const roles = await ensureHybridRoles(context, { tags, hasMachines: registered.length > 0 })
     const size = { ...spec, ...options }
     const expiresAt = Math.min(owner.expiresAt, context.clock.now() + (options.ttl ?? Infinity) * 1000)
+    const proxyParameters = await storeProxyScript(context, tags)
     let hasInvited = false
     for (const role of MACHINE_ROLES) {
       const wanted = wantedMachines(size)[role]
@@ -51,13 +53,23 @@ export const inviteWith = (options: InvitationOptions): Phase => ({
       const missing = wanted - joined.length
       // The activation sets the IAM role and the tag of a machine, so a machine can't choose either.
       const iamRole = withPath(context, role === 'server' ? roles.server : roles.agent)
-      if (missing > 0) await invite(context, { role, iamRole, missing, expiresAt, tags })
+      if (missing > 0) await invite(context, { role, iamRole, missing, expiresAt, tags, proxyParameters })
       else if (wanted) context.log.info(`${pluralize(wanted, role)} already joined`)
       hasInvited ||= missing > 0
     }
     reportNextStep(context, size, hasInvited)
   },
 })
+
+/** @returns the names of its parameters; none without a proxy and a CA */
+async function storeProxyScript({ aws, spec }: Context, tags: Tags): Promise<string[]> {
+  const parts = spec.nodeProxy || spec.nodeCa ? proxyScriptParts(proxySettings(spec, aws.region)) : []
+  const description = `Script that sets up the proxy on a machine of the RKE2 cluster ${spec.clusterName}`
+  const secrets = parts.map((value, at) => ({ name: names.proxyScript(spec.clusterName, at + 1), value }))
+  for (const secret of secrets)
+    await writeSecret(aws.ssm, { ...secret, description, tags, kmsKey: spec.kmsKey })
+  return secrets.map(({ name }) => name)
+}
 
 function reportNextStep({ log, spec }: Context, size: ClusterSpec, hasInvited: boolean): void {
   const larger = (['servers', 'agents'] as const).filter((role) => size[role] > spec[role])
@@ -94,6 +106,7 @@ interface Invitation {
   /** When the invitation ends at the latest, in milliseconds since the epoch. */
   readonly expiresAt: number
   readonly tags: Tags
+  readonly proxyParameters: readonly string[]
 }
 
 /** Keeps a script that still admits enough machines, so that a second run doesn't make the first one's commands invalid. */
@@ -117,7 +130,7 @@ async function invite(context: Context, invitation: Invitation): Promise<void> {
       ? valid.expiresAt
       : await replaceScript(context, { ...invitation, parameter }, activations)
   log.notice(
-    `${pluralize(missing, role)} can join until ${timeTag(until)}. The following command prints a script. Run that script as root on each machine:\n  ${joinCommand(parameter, aws.region)}\nOn a machine with the AWS CLI and your credentials, add: | sudo sh`,
+    `${pluralize(missing, role)} can join until ${timeTag(until)}. The following command prints a script. Run that script as root on each machine:\n  ${joinCommand([...invitation.proxyParameters, parameter], aws.region)}\nOn a machine with the AWS CLI and your credentials, add: | sudo sh`,
   )
 }
 

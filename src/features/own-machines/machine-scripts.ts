@@ -1,6 +1,8 @@
 import * as z from 'zod'
+import type { ProxySettings } from '../../decisions/network/proxy-settings.ts'
 import type { MachineRole } from '../../decisions/state/nodes.ts'
 import { compressPython, defineScript, pythonFunction } from '../../platform/nodes/define-script.ts'
+import proxyLibrary from '../../platform/nodes/lib/proxy.sh'
 import ssmEndpoint from '../../platform/nodes/scripts/shared/ssm-endpoint.py'
 import { exportLines } from '../../runtime/quote.ts'
 import { machineFacts } from './machine-facts.ts'
@@ -10,6 +12,7 @@ import agentKeys from './scripts/agent-keys.sh'
 import checkMachineProgram from './scripts/check-machine.py'
 import checkMachineBody from './scripts/check-machine.sh'
 import findRke2Body from './scripts/find-rke2.sh'
+import joinBehindProxy from './scripts/join-behind-proxy.sh'
 import joinMachineBody from './scripts/join-machine.sh'
 import joinMeshBody from './scripts/join-mesh.sh'
 import meshLoginProgram from './scripts/mesh-login.py'
@@ -127,9 +130,27 @@ export const joinScript = ({ cluster, region, activation }: MeshJoin): string =>
 /** A parameter has room for 4,096 characters. */
 const shorten = (script: string) => script.replace(/^ *(# .*)?\n|^ +/gm, '')
 
-/** A command that prints the script. It needs the AWS CLI and permission to read the parameter. */
-export const joinCommand = (parameter: string, region: string): string =>
-  `aws ssm get-parameter --region ${region} --name ${parameter} --with-decryption --query Parameter.Value --output text`
+const PART_SIZE = 4096
+
+/** What a machine behind a proxy runs before that script, in parts that each fit a parameter. They end where a line ends. */
+export function proxyScriptParts(settings: ProxySettings): string[] {
+  const script = `${exportLines(settings)}${shorten(joinBehindProxy.replace('. ./proxy.sh', () => proxyLibrary))}`
+  const parts: string[] = []
+  for (const line of script.trimEnd().split('\n')) {
+    const joined = `${parts.at(-1)}\n${line}`
+    if (parts.length && joined.length <= PART_SIZE) parts[parts.length - 1] = joined
+    else parts.push(line)
+  }
+  return parts
+}
+
+/** A command that prints the script from its parameters. It needs the AWS CLI and permission to read them. */
+export function joinCommand(parameters: readonly string[], region: string): string {
+  const print = (name: string) =>
+    `aws ssm get-parameter --region ${region} --name ${name} --with-decryption --query Parameter.Value --output text`
+  const all = parameters.join(' ')
+  return parameters.length === 1 ? print(all) : `for name in ${all}; do ${print('$name')}; done`
+}
 
 /** A machine that reaches the others through Tailscale. */
 const meshMember = z.object({

@@ -13,10 +13,12 @@ import { confirmExpiry } from '../../phases/lifetime/ensure-expiry.ts'
 import type { MachineLifecycle } from '../../phases/machine-lifecycle.ts'
 import { startDownload } from '../../phases/nodes/install-on.ts'
 import { deleteNodesByName } from '../../phases/nodes/nodes-by-name.ts'
+import { setProxy } from '../../phases/nodes/set-proxy.ts'
 import { setUpNodes } from '../../phases/nodes/set-up-nodes.ts'
 import { tagHybridNode } from '../../platform/aws/hybrid-nodes.ts'
 import { ec2Machines } from '../../platform/machines/ec2.ts'
 import { useSiteAdvice } from '../../runtime/advice.ts'
+import { compact } from '../../runtime/compact.ts'
 import { UserError } from '../../runtime/errors.ts'
 import { nodesAre } from '../../runtime/events.ts'
 import { pluralize } from '../../runtime/pluralize.ts'
@@ -94,6 +96,11 @@ async function provision(context: ResolvedContext): Promise<void> {
   await ensureHybridRoles(context, { tags, hasMachines: true })
   await ensureToken(context, { ...tags, ...ofRun }, existing)
   if (existing.servers.length) await confirmTokens(context, { ...tags, ...ofRun })
+  await setProxy(
+    context,
+    checked.map(({ id, facts }) => ({ instanceId: id, name: facts.hostname })),
+    compact([spec.balancerAddress, ...checked.map(({ facts }) => facts.address)]),
+  )
   const members = await joinTailnet(context, checked)
   const nodeTags = nodeTagsOf(
     members.map(({ machine }) => machine),

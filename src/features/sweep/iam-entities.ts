@@ -1,11 +1,13 @@
 import { type IAMClient, paginateListInstanceProfiles, paginateListRoles } from '@aws-sdk/client-iam'
+import { OWN_PATH } from '../../decisions/state/names.ts'
 import { allPages } from '../../platform/aws/pages.ts'
 import { findProfile, findRole } from '../../platform/aws/roles.ts'
 import { tagsOf } from '../../platform/aws/tag-list.ts'
 import type { IamEntity } from './stray-roles.ts'
 
-// A company may keep other roles below the same path.
-const isOurs = (prefix: string, path = '', name = '') => `${path}${name}`.startsWith(`${prefix}rke2-`)
+// A company may keep other roles below a path that it requires.
+const isOurs = (prefix: string, path = '', name = '') =>
+  prefix === OWN_PATH || `${path}${name}`.startsWith(`${prefix}rke2-`)
 
 /** The names of our roles below a path, in all regions. */
 const listOwnRoles = async (client: IAMClient, PathPrefix: string): Promise<string[]> =>

@@ -29,7 +29,7 @@ export async function awaitReady(
     ...currentCloud().slowPolling,
     what: `SSM agents of ${pluralize(nodes.length, 'machine')}`,
     next: onAws(
-      `${describeBaked(images)}Likely causes: an agent that has stopped, no route to the SSM endpoints (subnet-ids: route table, network ACL, endpoint policy), no SSM agent in the image (image), or a role without the permissions of the agent (instance-profile, permissions-boundary). The console output shows the cause: aws ec2 get-console-output --instance-id ID. If a machine has been a node, reboot it, because its disk may have the only copy of some data. If it never joined, the next run replaces a machine that you terminate.`,
+      `${describeBaked(images)}Likely causes: an agent that has stopped, no route to the SSM endpoints (subnet-ids: route table, network ACL, endpoint policy; behind a proxy: node-proxy, node-ca), no SSM agent in the image (image), or a role without the permissions of the agent (instance-profile, permissions-boundary). The console output shows the cause: aws ec2 get-console-output --instance-id ID. If a machine has been a node, reboot it, because its disk may have the only copy of some data. If it never joined, the next run replaces a machine that you terminate.`,
       `Start the machine. ${runningButOfflineAdvice()}`,
     ),
     probe: async () => {

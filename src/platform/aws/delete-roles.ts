@@ -72,7 +72,7 @@ export async function deleteRole(iam: IAMClient, RoleName: string, force: boolea
   const { policies, profiles } = await findAttached(iam, RoleName)
   const ownPath = (await find())?.Role?.Path ?? OWN_PATH
   const isBelowOurPath = ({ Path, InstanceProfileName }: InstanceProfile) =>
-    `${Path}${InstanceProfileName}`.startsWith(`${ownPath}rke2-`)
+    Path?.startsWith(OWN_PATH) || `${Path}${InstanceProfileName}`.startsWith(`${ownPath}rke2-`)
   if (force) {
     for (const name of policies) await deletePolicy(name)
     for (const { InstanceProfileName = '' } of profiles.filter(isBelowOurPath))

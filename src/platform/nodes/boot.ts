@@ -1,20 +1,30 @@
+import { isAgentBehindProxy, type ProxySpec, proxySettings } from '../../decisions/network/proxy-settings.ts'
 import { artifactsUrl, isPublicSource } from '../../decisions/values/version.ts'
 import { exportLines } from '../../runtime/quote.ts'
 import { linkShell } from './lib/link.ts'
 import boot from './scripts/rke2/boot.sh'
+import bootBehindProxy from './scripts/rke2/boot-behind-proxy.sh'
 
 // EC2's limit, before base64.
 const MAX_USER_DATA = 16_384
 
+/** Whether user data downloads RKE2. It has nothing that a user's mirror or proxy needs, so `fetchRke2` starts those downloads later. */
+export const downloadsAtBoot = ({ artifactUrl, nodeProxy, nodeCa }: ProxySpec): boolean =>
+  isPublicSource(artifactUrl) && !nodeProxy && !nodeCa
+
 /**
  * User data of a node: downloads RKE2 at the first boot, and stops the machine at `expiresAt` (milliseconds since the epoch). Anyone who may
- * read the account can read it, so it has nothing that the user wrote. A user's mirror reaches the node later, with `fetchRke2`.
+ * read the account can read it. So of all that the user wrote, it has only the proxy and the CA without which no command could reach it.
  * @throws Error if it is too long for EC2, which would be a bug
  */
-export function bootScript(options: { version: string; artifactUrl: string; expiresAt: number }): string {
-  const { version, artifactUrl, expiresAt } = options
-  if (!isPublicSource(artifactUrl)) return userData('install_rke2() { fresh=false; }', {}, expiresAt)
-  const settings = { RKE2_VERSION: version, ARTIFACTS_URL: artifactsUrl(artifactUrl, version) }
+export function bootScript(
+  spec: ProxySpec,
+  options: { version: string; region: string; expiresAt: number },
+): string {
+  const { version, region, expiresAt } = options
+  if (isAgentBehindProxy(spec)) return userData(bootBehindProxy, proxySettings(spec, region), expiresAt)
+  if (!downloadsAtBoot(spec)) return userData('install_rke2() { fresh=false; }', {}, expiresAt)
+  const settings = { RKE2_VERSION: version, ARTIFACTS_URL: artifactsUrl(spec.artifactUrl, version) }
   return userData('source lib/install.sh', settings, expiresAt)
 }
 

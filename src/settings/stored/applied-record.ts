@@ -64,6 +64,8 @@ const GIVEN_ONCE: Readonly<Record<string, (spec: ClusterSpec, node: ClusterNode)
   image: (spec, node) => findGroup(spec, node)?.image ?? spec.image,
   'agent-capacity-type': (spec, node) => findGroup(spec, node)?.capacityType,
   'tailscale-server': (spec) => spec.tailscaleServer ?? '',
+  'node-proxy': (spec) => spec.nodeProxy,
+  'node-ca': (spec) => spec.nodeCa,
   registries: (spec) => spec.registries,
   'node-setup': (spec, node) => {
     const group = spec.nodeGroups.find(({ name }) => name === findGroup(spec, node)?.name)

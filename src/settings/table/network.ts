@@ -2,6 +2,7 @@ import { portsBetweenNodes } from '../../decisions/network/ports-between-nodes.t
 import { NETWORKS } from '../../decisions/rke2/network-timeouts.ts'
 import { prefixLength } from '../../decisions/values/cidr.ts'
 import { choice, cidr, count, flag, list, text } from '../../decisions/values/values.ts'
+import { nodeCa, nodeProxy } from '../values/node-proxy.ts'
 import {
   NEW_CLUSTER,
   NEW_MACHINES,
@@ -45,6 +46,33 @@ export const networkSettings = {
     inRestore: OF_THE_SITE,
     inCopy: 'network',
     actions: ['provision-nodes', 'bake-image'],
+  },
+  'node-proxy': {
+    schema: nodeProxy.prefault(''),
+    description:
+      'URL of the proxy through which nodes reach the internet, optionally followed by host names to reach without it. The cluster’s own addresses are added for you.',
+    isFreeText: true,
+    onChange: NEW_MACHINES,
+    unset: 'none',
+    inRestore: OF_THE_SITE,
+    inCopy: 'network',
+    ifOmitted: () => 'nodes would lose their way to AWS',
+    actions: ['invite-machines', 'provision-nodes', 'bake-image'],
+    valueName: 'URL',
+    stored: { isUnusedIfMissing: true },
+  },
+  'node-ca': {
+    schema: nodeCa.prefault(''),
+    description:
+      'CA certificates that nodes trust, such as that of a proxy that inspects TLS. PEM text or a file, at most 8 KiB.',
+    isFreeText: true,
+    onChange: NEW_MACHINES,
+    unset: 'none',
+    inRestore: OF_THE_SITE,
+    inCopy: 'same',
+    actions: ['invite-machines', 'provision-nodes', 'bake-image'],
+    valueName: 'FILE|PEM',
+    stored: { isUnusedIfMissing: true },
   },
   'security-group-ids': {
     schema: list((id) => (/^sg-[0-9a-f]{8,17}$/.test(id) ? undefined : `"${id}" is not a security group id`))

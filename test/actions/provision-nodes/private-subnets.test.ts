@@ -24,6 +24,19 @@ test('private subnets without egress are rejected by name, with what is missing,
   expect(createCalls(calls)).toEqual([])
 })
 
+test('a proxy that needs a login does not replace the endpoints for the SSM agent', async () => {
+  const { context, world } = await fakeCluster({
+    agents: 0,
+    'node-proxy': 'http://ci:hunter2@proxy.corp:3128',
+  })
+  makeSubnetsPrivate(world)
+  expect(await provisionError(context)).toFailWith(
+    'network-unreachable',
+    'create-endpoints: true',
+    'needs a login',
+  )
+})
+
 test('an internet gateway is no egress for a machine without a public address', async () => {
   const { context, world, calls } = await fakeCluster({ agents: 0 })
   const [gateway] = world.network.gateways.keys()

@@ -29,7 +29,7 @@ test('on a terminal, down gives ten seconds to keep a cluster that has days left
   await ok(`up shop ${ONE} --ttl 90d`)
   const kept = await run('down shop', { signal: 'SIGINT', at: { seconds: 9 } })
   expect(kept.text).toBe(
-    'shop has 2 machines and expires in 89 days. Deleting it in 10 s. Press Ctrl-C to keep it.\n\nCancelled. Nothing was deleted.\n',
+    'You are using AWS account 123456789012 in eu-west-1.\nshop has 2 machines and expires in 89 days. Deleting it in 10 s. Press Ctrl-C to keep it.\n\nCancelled. Nothing was deleted.\n',
   )
   expect([kept.exitCode, kept.calls.filter(isChange), names().length]).toEqual([130, [], 2])
   expect((await ok('down shop --dry-run')).text).not.toContain('Deleting it in')

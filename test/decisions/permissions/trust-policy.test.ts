@@ -55,6 +55,10 @@ const presented = callers.flatMap((file) =>
 
 test('covers every trigger of the workflows to copy', () => {
   expect(presented).toEqual([
+    ['workflows/cluster-in-git.yml', 'pull_request'],
+    ['workflows/cluster-in-git.yml', 'push'],
+    ['workflows/cluster-in-git.yml', 'schedule'],
+    ['workflows/cluster-in-git.yml', 'workflow_dispatch'],
     ['workflows/create-datacenter-cluster.yml', 'workflow_dispatch'],
     ['workflows/create-edge-cluster.yml', 'workflow_dispatch'],
     ['workflows/create-ephemeral-cluster.yml', 'workflow_dispatch'],
@@ -87,7 +91,8 @@ test.each(presented)('%s on %s may assume the role if it runs on main', (_, even
 
 // It would replace the branch in the subject.
 test.each(jobs)('%s has no environment unless its caller names one', (file, job) => {
-  if (job['environment'] === undefined) return
+  // The plan of a pull request has a role of its own, which trusts only that environment.
+  if (job['environment'] === undefined || JSON.stringify(job).includes('vars.RKE2_PLAN_ROLE')) return
   expect(job['environment']).toMatch(/^\$\{\{ inputs\.environment \}\}$/)
   expect(callInputsOf(file.split(' ')[0] ?? '')['environment']?.default).toBe('')
 })

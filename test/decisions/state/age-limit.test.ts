@@ -6,7 +6,7 @@ import { emptyCluster } from '../../../src/decisions/state/expiry.ts'
 const at = (time: number) => ({ state: 'time', at: time })
 const HOUR = 3_600_000
 const now = 1000 * HOUR
-const limit = { hours: 1, boundary: 'ours' }
+const limit = { hours: 1, boundary: 'ours', path: '/rke2-action/' }
 const OLD = { cluster: 'pr-1', createdAt: now - HOUR, boundaries: ['ours'], profiles: [] }
 const profile = (name: string) => `arn:aws:iam::1:instance-profile/rke2-action/rke2-${name}`
 const ageless = { createdAt: Number.NaN, boundaries: [] }

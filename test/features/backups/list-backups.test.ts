@@ -17,6 +17,8 @@ test('the command that backup names lists the backups, also of a deleted cluster
   const advice = /rke2-action (list .*)/.exec((await ok('backup shop')).text)?.[1]
   await ok('down shop')
   expect((await ok(advice)).text.split('\n')).toEqual([
+    'AWS account 123456789012 in eu-west-1',
+    '',
     expect.stringMatching(/^BACKUP +AGE +MB$/),
     expect.stringMatching(`^${first.outputs.backup} +3 h +\\d`),
     expect.stringMatching(/^s3:\/\/acme\/prod\/shop\/\S+\.db +\d min /),
@@ -42,9 +44,9 @@ test('interrupted backups, other files, and folders with a similar name are not 
     { url: 's3://acme/prod/etcd-snapshot-node1-1798761600.zip', takenAt: '2027-01-01T00:00:00Z', bytes },
     { url: 's3://acme/prod/20270102T000000Z-aaaaaaaa.db', takenAt: '2027-01-02T00:00:00Z', bytes },
   ])
-  expect(calls).toHaveLength(1)
+  expect(calls).toEqual(['GetCallerIdentity', 'ListObjectsV2'])
   expect((await ok('list s3://acme')).text).toContain('s3://acme/prod-2/')
-  expect((await ok('list s3://acme/staging')).text).toBe('s3://acme/staging has no backups\n')
+  expect((await ok('list s3://acme/staging')).text).toContain('s3://acme/staging has no backups\n')
 })
 
 test('a bucket with a folder for each of 250 pull requests is listed whole, by folder', async () => {

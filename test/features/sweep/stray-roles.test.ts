@@ -5,7 +5,7 @@ import { whyStray } from '../../../src/features/sweep/stray-roles.ts'
 
 const HOUR = 3_600_000
 const now = 1000 * HOUR
-const around = { region: 'eu-west-1', now, limit: { hours: 1, boundary: 'ours' } }
+const around = { region: 'eu-west-1', now, limit: { hours: 1, boundary: 'ours', path: '/rke2-action/' } }
 const until = (time: number) => ({ tags: { [tagKeys.cluster]: 'pr-1', [tagKeys.expiresAt]: timeTag(time) } })
 const EXPIRED = { kind: 'role', name: 'rke2-pr-1-x', path: '/rke2-action/', createdAt: 0, ...until(0) }
 const ours = { tags: {}, boundary: 'ours' }

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { stringify } from 'yaml'
 import { entries } from '../../../src/settings/table/inputs.ts'
+import { issueCertificate } from '../../issue-certificate.ts'
 import { observe } from '../../simulator/observe.ts'
 import { playAfter } from '../../simulator/play.ts'
 import { SIX } from '../../simulator/process/run-job.ts'
@@ -23,6 +24,8 @@ export const EXAMPLES = {
   mesh: ['tailscale', OWN],
   'tailscale-key': ['/tailscale/key', MESH],
   'tailscale-server': ['https://headscale.example.com', MESH],
+  'node-proxy': ['http://proxy.corp:3128'],
+  'node-ca': [issueCertificate(['Company']).cert],
   servers: [5],
   agents: [2],
   'server-instance-type': ['m7i.large'],

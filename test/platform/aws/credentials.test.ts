@@ -101,6 +101,7 @@ test('a run that uses the role of its EC2 instance reports it', async () => {
   const arn = 'arn:aws:sts::123456789012:assumed-role/runners/i-0123456789abcdef0'
   const { secretAccessKey, token: sessionToken } = held
   expect(await reportOf(arn, { secretAccessKey, sessionToken })).toEqual([
+    expect.stringMatching(/^info AWS account/),
     expect.stringMatching(
       /^warning .*uses the role of this machine, i-0123456789abcdef0: arn:.*To use another role/,
     ),
@@ -124,6 +125,6 @@ test('a run reports which role it uses', async () => {
   const keys = { AWS_ACCESS_KEY_ID: testKey.accessKeyId, AWS_SECRET_ACCESS_KEY: testKey.secretAccessKey }
   const requests = await withoutCredentials({}, keys)
   const arn = 'arn:aws:sts::123456789012:assumed-role/ci/GitHubActions'
-  expect(await reportOf(arn, testKey)).toEqual([`info AWS account 123456789012, as ${arn}`])
+  expect(await reportOf(arn, testKey)).toEqual([`info AWS account 123456789012 in eu-west-1, as ${arn}`])
   expect(requests).toEqual([])
 })

@@ -8,7 +8,8 @@ const WHO =
   '<Arn>arn:aws:sts::123456789012:assumed-role/ROLE/GitHubActions</Arn><Account>123456789012</Account>'
 const NEW =
   '<Credentials><AccessKeyId>ASIANEW</AccessKeyId><SecretAccessKey>new</SecretAccessKey><SessionToken>new token</SessionToken><Expiration>2036-01-01T00:00:00Z</Expiration></Credentials>'
-const answers = { GetCallerIdentity: WHO, AssumeRoleWithWebIdentity: NEW }
+const ROLE = '<Role><Arn>arn:aws:iam::123456789012:rolePATHROLE</Arn></Role>'
+const answers = { GetCallerIdentity: WHO, GetRole: ROLE, AssumeRoleWithWebIdentity: NEW }
 const EXPIRED =
   '<ErrorResponse><Error><Type>Sender</Type><Code>ExpiredToken</Code><Message>The security token included in the request is expired</Message></Error></ErrorResponse>'
 
@@ -16,7 +17,7 @@ const EXPIRED =
 export async function serveJobRole() {
   const restoreEnv = saveEnv()
   const requests = []
-  const state = { tokenStatus: 200, expired: false, role: 'ci' }
+  const state = { tokenStatus: 200, expired: false, role: 'ci', path: '/' }
   const server = createServer(async (request, response) => {
     if (request.method === 'GET') {
       requests.push(`${request.url} ${request.headers.authorization}`)
@@ -24,12 +25,13 @@ export async function serveJobRole() {
     }
     const body = new URLSearchParams(await text(request))
     const action = body.get('Action')
-    requests.push(
-      [action, body.get('RoleArn'), body.get('RoleSessionName'), body.get('WebIdentityToken')].join(' '),
-    )
+    if (action !== 'GetRole')
+      requests.push(
+        [action, body.get('RoleArn'), body.get('RoleSessionName'), body.get('WebIdentityToken')].join(' '),
+      )
     const isOld = request.headers['x-amz-security-token'] === 'old token'
     if (state.expired && isOld) return response.writeHead(403).end(EXPIRED)
-    const result = `<${action}Result>${answers[action].replace('ROLE', state.role)}</${action}Result>`
+    const result = `<${action}Result>${answers[action].replace('ROLE', state.role).replace('PATH', state.path)}</${action}Result>`
     response.end(
       `<${action}Response xmlns="https://sts.amazonaws.com/doc/2011-06-15/">${result}</${action}Response>`,
     )

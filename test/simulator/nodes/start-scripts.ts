@@ -67,6 +67,7 @@ export const startScripts: Scripts = {
     machine.disk.timer.moved = Number(settings['EXPIRES_AT'])
     return { moved: true }
   },
+  'set-proxy': () => ({}),
   'fetch-rke2': () => ({ started: true }),
   'install-rke2'({ machine: { disk }, settings }) {
     const fresh = disk.installed !== settings['RKE2_VERSION']

@@ -13,7 +13,8 @@ export interface HttpAnswer {
   text: string
 }
 
-const agent = new Agent({ keepAlive: true })
+/** Like the real SSM agent, this one takes its proxy from the environment. */
+export const agent = new Agent({ keepAlive: true, proxyEnv: process.env })
 
 /**
  * Sends a request over plain HTTP. `fetch` would add ten megabytes to this small process.

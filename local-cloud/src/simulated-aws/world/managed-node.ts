@@ -12,6 +12,8 @@ export interface ManagedNode {
   lastContactAt: number
   /** From a drill's power cut until the agent's next full report. AWS would only notice the silence, minutes later. */
   isPoweredOff?: boolean
+  /** Whether its agent reports through another machine, so that it needs no route of its own. */
+  isBehindProxy?: boolean
 }
 
 /** A machine's registration, with the key that it signs with until it has the credentials of a role. */

@@ -8,7 +8,7 @@ place() { cat >"$home/$1.$$" && mv "$home/$1.$$" "$home/$1"; }
 base64 -d <<<"$PROGRAM" | gunzip | place backup.py
 place config.json <<<"$BACKUP_CONFIG"
 # The SSM agent's variables: this machine's identity, and how to reach AWS.
-env | grep -iE '^(AWS_(SSM_|ENDPOINT_URL|SHARED_CRED|PROFILE)|(https?_proxy|no_proxy|PATH|HOME|RKE2_DATA)=)' | place environment
+env | grep -iE '^(AWS_(SSM_|ENDPOINT_URL|SHARED_CRED|PROFILE)|(https?_proxy|no_proxy|HAS_NODE_PROXY|PATH|HOME|RKE2_DATA)=)' | place environment
 
 if [ "$SCHEDULED" = true ]; then
   cat >"/etc/systemd/system/$unit.service" <<UNIT

@@ -1,5 +1,6 @@
 # Last command on a machine whose disk becomes an image: removes what identifies the machine. What services write until they are stopped is
 # removed at shutdown, by a unit in /run, which is not on the disk.
+source lib/proxy.sh
 # import-images.sh leaves only the images of containerd.
 agent=$(find "$RKE2_DATA/agent" -mindepth 1 -maxdepth 1 ! -name images || true)
 if [ -e "$RKE2_DATA/agent/images/rke2-images-imported.txt" ]; then agent=${agent#"$RKE2_DATA/agent/containerd"}; fi
@@ -14,6 +15,9 @@ rm -f /etc/systemd/system/rke2-action-expiry.service "$OWN_DATA/expire.sh" "$OWN
 find "$OWN_DATA/artifacts" -type f ! -name complete -delete
 # A machine from this image would update the snap of the SSM agent at its first boot, while the cluster is being created.
 if command -v snap >/dev/null; then snap refresh --hold >/dev/null || true; fi
+# Clusters in other networks use the image too.
+remove_proxy
+trust_certificates ''
 rm -f /etc/ssh/ssh_host_* /root/.ssh/authorized_keys /home/*/.ssh/authorized_keys
 
 cat >/run/rke2-action-forget.sh <<SCRIPT

@@ -7,6 +7,7 @@ source ./uninstall-rke2.sh
 source lib/json.sh
 source lib/ownership.sh
 source lib/package-locks.sh
+source lib/proxy.sh
 left=() notes=() had_rke2=false
 # A run whose answer was lost has started this timer, and systemd refuses a second one.
 systemctl stop rke2-action-leave.timer 2>/dev/null || true
@@ -146,6 +147,10 @@ done
 if [ "$floating" ] && [ "$(ip -o -4 address show to "$floating")" ]; then left+=("the floating address $floating"); fi
 
 if [ "${#left[@]}" = 0 ]; then
+  # Until now a later run may have needed them. The running agent keeps what it has read.
+  remove_proxy
+  trust_certificates '' || notes+=("its trusted certificates could not be updated, and may still have those of node-ca")
+  systemctl daemon-reload || true
   find_keys
   # Detached, with time for this answer to arrive.
   # shellcheck disable=SC2016 # The unit's own bash expands it.

@@ -1,6 +1,7 @@
 # In the user data of a copy, in place of install.sh: its disk has RKE2, with the configuration of the original.
 source lib/edit-config.sh
 source lib/instance-id.sh
+source lib/proxy.sh
 : "${KEYS?}" "${CONFIG?}"
 CONFIG_FILE=/etc/rancher/rke2/config.yaml
 # shellcheck disable=SC2034 # read by boot.sh
@@ -10,6 +11,12 @@ if ! has_answered || [ ! /var/lib/rke2-action/expires-at -nt /var/lib/rke2-actio
 rm -f /var/lib/rke2-action/kubeconfig.sha256
 # A copy's backups would replace those of the original.
 rm -rf /etc/systemd/system/rke2-action-backup.service /var/lib/rke2-action/{backups,restore}
+# The original's proxy is not in the copy's network.
+if [ -e "$PROXY_FILE" ]; then
+  remove_proxy
+  systemctl daemon-reload
+  restart_ssm_agent
+fi
 
 # RKE2 would import its archives again, about 1.2 GB from a cold disk, though containerd has their images. For a list it only looks each image up and
 # pins it (k3s, pkg/agent/containerd/containerd.go). Unlike RKE2's .cache.json, that works in every release. install.sh deletes the list at an upgrade.

@@ -21,9 +21,9 @@ def open_url(url: str) -> HTTPResponse:
     parts = parse.urlsplit(url)
     endpoint = os.environ.get('AWS_ENDPOINT_URL_S3') or os.environ.get('AWS_ENDPOINT_URL')
     target = f'{endpoint.rstrip("/")}{parts.path}?{parts.query}' if endpoint else url
-    # In EC2 a proxy is only for downloads from outside AWS.
-    is_outside_ec2 = os.environ.get('AWS_SSM_INSTANCE_ID', '').startswith('mi-')
-    opener = request.build_opener(request.ProxyHandler(None if is_outside_ec2 else {}))
+    # In EC2 a proxy is only for downloads from outside AWS, unless it is that of node-proxy.
+    uses_proxy = os.environ.get('AWS_SSM_INSTANCE_ID', '').startswith('mi-') or 'HAS_NODE_PROXY' in os.environ
+    opener = request.build_opener(request.ProxyHandler(None if uses_proxy else {}))
     response: HTTPResponse = opener.open(request.Request(target, headers={'Host': parts.netloc}), timeout=30)
     return response
 

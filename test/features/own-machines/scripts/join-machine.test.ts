@@ -1,7 +1,12 @@
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { expect, test } from '@jest/globals'
-import { joinScript, restoreMachine } from '../../../../src/features/own-machines/machine-scripts.ts'
+import {
+  joinScript,
+  proxyScriptParts,
+  restoreMachine,
+} from '../../../../src/features/own-machines/machine-scripts.ts'
 import { commandLine } from '../../../../src/platform/nodes/script.ts'
+import { issueCertificate } from '../../../issue-certificate.ts'
 import { createMachine, FAKE_SYSTEMCTL } from '../../../platform/nodes/scripts/machine.ts'
 
 type Machine = ReturnType<typeof createMachine>
@@ -164,4 +169,33 @@ test('the join script fits into a free parameter', () => {
   const activation = { id: crypto.randomUUID(), code: CODE }
   const script = joinScript({ cluster: 'x'.repeat(63), region: 'ap-southeast-1', activation })
   expect(Buffer.byteLength(script)).toBeLessThan(4096 - 20)
+})
+
+test('behind a proxy, the agent registers through it, and a teardown takes the proxy and the CA away', () => {
+  const machine = machineWithAgent({
+    'amazon-ssm-agent': `echo "through $https_proxy" >>"$FAKE/calls"${AGENT}`,
+    'update-ca-certificates':
+      'echo "trusting $(ls /usr/local/share/ca-certificates | wc -l)" >>"$FAKE/calls"',
+    'systemd-run': '',
+  })
+  const CERTIFICATES = issueCertificate(['Company']).cert.repeat(12).trim()
+  const parts = proxyScriptParts({
+    PROXY_URL: 'http://ci:a$b@proxy:3128',
+    DIRECT_HOSTS: '.corp',
+    CERTIFICATES,
+  })
+  expect(parts.map(({ length }) => length <= 4096)).toEqual([true, true])
+  const activation = { id: 'a-1', code: CODE }
+  machine.writeState(
+    'join',
+    [...parts, joinScript({ cluster: 'berlin', region: 'eu-west-1', activation })].join('\n'),
+  )
+  const dropIns = 'ls /etc/systemd/system/*/rke2-action-proxy.conf'
+  const { output } = runAsRoot(
+    machine,
+    `sh <"$FAKE/join" && ${dropIns} && sh -c '${commandLine(restoreMachine())}' && ${dropIns}`,
+  )
+  expect(output).toMatch(/amazon-ssm-agent\.service\.d.*rke2-server\.service\.d.*"left":\[\].*No such file/s)
+  expect(machine.calls()).toMatch(/trusting 12\n.*through http:\/\/ci:a\$b@proxy:3128\n.*trusting 0\n/s)
+  expect(machine.has('/var/lib/rke2-action/proxy.env')).toBe(false)
 })

@@ -15,11 +15,10 @@ const IMAGES = '/var/lib/rancher/rke2/agent/images'
 const ARCHIVE = '1-rke2-images-core.linux-amd64.tar.zst'
 const copy = (hours = 4) => copyBootScript({ keys: [], config: '', expiresAt: Date.now() + hours * HOUR })
 const plain = (hours: number) =>
-  bootScript({
-    version: 'v1.35.4+rke2r1',
-    artifactUrl: 'http://localhost',
-    expiresAt: Date.now() + hours * HOUR,
-  })
+  bootScript(
+    { artifactUrl: 'http://localhost', nodeProxy: '', nodeCa: '' },
+    { version: 'v1.35.4+rke2r1', region: 'eu-west-1', expiresAt: Date.now() + hours * HOUR },
+  )
 
 /** A machine with the disk of another one. Its `curl` only knows the id of this machine, and no time passes in `sleep`. */
 function fromSavedDisk(fakes: Record<string, string> = {}) {

@@ -2,7 +2,7 @@ import { createHash, createHmac, randomUUID } from 'node:crypto'
 import { once } from 'node:events'
 import { SignatureV4 } from '@smithy/signature-v4'
 import { WebSocket } from 'ws'
-import { httpText } from '../http-text.ts'
+import { agent, httpText } from '../http-text.ts'
 import type { Identity } from '../identity.ts'
 import { AGENT_VERSION } from '../report-instance.ts'
 
@@ -75,6 +75,7 @@ async function openChannel(options: ChannelOptions, path: string, opening: objec
   const headers = await signedHeaders(options, { method: 'GET', url })
   const socket = new WebSocket(url, {
     headers,
+    agent,
     handshakeTimeout: TIMEOUT_MS,
     perMessageDeflate: false,
   })

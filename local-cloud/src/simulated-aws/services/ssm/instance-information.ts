@@ -5,6 +5,7 @@ import type {
 } from '@aws-sdk/client-ssm'
 import { AwsFault, type Call } from '../../wire/service.ts'
 import { type ManagedNode, pingStatus } from '../../world/managed-node.ts'
+import { routed, vpcOfSubnet } from '../../world/routed-addresses.ts'
 import type { World } from '../../world/world.ts'
 import type { Cloud } from '../cloud.ts'
 import { paginate } from '../paginate.ts'
@@ -48,9 +49,19 @@ export function updateInstanceInformation({ world }: Cloud, input: UpdateInput, 
     platformVersion: input.PlatformVersion ?? '',
     registeredAt: before?.registeredAt ?? now,
     lastContactAt: now,
+    isBehindProxy: isFromOtherMachine(world, id, call),
   })
   return {}
 }
+
+const isFromOtherMachine = (world: World, id: string, { sourceAddress }: Call): boolean =>
+  sourceAddress !== undefined &&
+  [...world.instances].some(
+    ([other, { subnetId, privateIp, state }]) =>
+      other !== id &&
+      state === 'running' &&
+      routed(vpcOfSubnet(world.network, subnetId), privateIp) === sourceAddress,
+  )
 
 /** Updates the time of the agent's last contact. */
 export function recordPing(world: World, id: string): void {

@@ -14,5 +14,5 @@ export function isRegistered(world: World, nodeId: string): boolean {
   if (!instance) return world.registrations.has(nodeId)
   if (imageById(world, instance.imageId)?.hasAgent === false) return false
   if (!isAlive(instance) || instance.impaired || instance.registersAfter > world.clock.now()) return false
-  return reachesSystemsManager(world, instance)
+  return reachesSystemsManager(world, instance) || Boolean(world.nodes.get(nodeId)?.isBehindProxy)
 }

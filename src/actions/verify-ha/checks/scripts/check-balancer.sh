@@ -16,7 +16,7 @@ fi
 
 # status IP PORT PATH [CURL-ARGUMENT…]: the HTTP status over verified TLS, 000 if there was no answer
 status() {
-  curl -sS -m 5 -o /dev/null -w '%{http_code}' --cacert "$ca" "${@:4}" --resolve "$BALANCER:$2:$1" \
+  curl --noproxy '*' -sS -m 5 -o /dev/null -w '%{http_code}' --cacert "$ca" "${@:4}" --resolve "$BALANCER:$2:$1" \
     "https://$BALANCER:$2$3" >"$dir/$1.$2" 2>>"$dir/$1.error" || true
 }
 # Without a certificate the API server returns 401, even without a quorum. Every node has its kubelet's.

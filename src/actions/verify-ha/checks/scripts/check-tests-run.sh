@@ -2,7 +2,7 @@
 : "${NAMESPACE:?}" "${POD:?}" "${ALSO=}" "${INTERRUPT=}"
 source lib/kube.sh
 tls=$RKE2_DATA/server/tls
-as_admin=(curl -sS --cacert "$tls/server-ca.crt" --cert "$tls/client-admin.crt" --key "$tls/client-admin.key")
+as_admin=(curl --noproxy '*' -sS --cacert "$tls/server-ca.crt" --cert "$tls/client-admin.crt" --key "$tls/client-admin.key")
 server=https://127.0.0.1:6443
 
 # api METHOD PATH FILE: prints the HTTP status, 000 if there was no answer; writes the body to FILE

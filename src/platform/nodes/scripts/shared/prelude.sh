@@ -15,6 +15,9 @@ export OWN_DATA=/var/lib/rke2-action
 # Otherwise kubectl leaves its cache in the home directory of root.
 export KUBECACHEDIR=$OWN_DATA/kubectl
 : "${SCRIPT:?}"
+# See lib/proxy.sh.
+# shellcheck source=/dev/null
+if [[ -e $OWN_DATA/proxy.env ]]; then set -a && . "$OWN_DATA/proxy.env" && set +a; fi
 
 # has_room DIRECTORY [BYTES]: tries it, because it may be missing, full, out of inodes, read-only or immutable.
 has_room() {

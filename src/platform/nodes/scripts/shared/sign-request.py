@@ -13,8 +13,9 @@ import urllib.request
 
 METADATA = "http://169.254.169.254/latest/"
 OUTSIDE_EC2 = os.environ.get("AWS_SSM_INSTANCE_ID", "").startswith("mi-")
-# In EC2, proxy variables are ignored: they are only for downloads.
-OPENER = urllib.request.build_opener(*([] if OUTSIDE_EC2 else [urllib.request.ProxyHandler({})]))
+# In EC2, a proxy is only for downloads, unless it is that of node-proxy.
+USES_PROXY = OUTSIDE_EC2 or "HAS_NODE_PROXY" in os.environ
+OPENER = urllib.request.build_opener(*([] if USES_PROXY else [urllib.request.ProxyHandler({})]))
 
 
 def http(url, method="GET", headers=None, body=None):
