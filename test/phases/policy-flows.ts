@@ -363,8 +363,8 @@ export const flows: Readonly<Record<PolicyRole, Flow>> = {
     run: restrict,
   },
   tags: {
-    before: async ({ nextRun }) => runPhases([provisionNodes], await nextRun({ tags: 'team=web' })),
-    run: async ({ nextRun }) => retag(await nextRun({ tags: 'owner=shop' }), { removed: ['team'] }),
+    before: async ({ nextRun }) => runPhases([provisionNodes], await nextRun({ tags: ['team=web'] })),
+    run: async ({ nextRun }) => retag(await nextRun({ tags: ['owner=shop'] }), { removed: ['team'] }),
   },
   bake: { before: async () => {}, run: bakeTwice },
   save: { before: async ({ nextRun }) => runPhases(clusterPhases, await nextRun(ON_DEMAND)), run: saveTwice },

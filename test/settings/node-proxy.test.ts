@@ -63,7 +63,7 @@ const userDataOf = (settings: object) =>
 test('the longest values fit user data', () => {
   const settings = {
     'node-proxy': `http://proxy:3128 ${'h'.repeat(1980)}`,
-    'node-ca': cert.repeat(Math.floor(8192 / nodeCa.parse(cert).length - 0.1)),
+    'node-ca': cert.repeat(Math.floor(6144 / nodeCa.parse(cert).length - 0.1)),
   }
   expect(userDataOf(settings)).toContain('http://proxy:3128')
 })

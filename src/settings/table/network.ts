@@ -64,7 +64,7 @@ export const networkSettings = {
   'node-ca': {
     schema: nodeCa.prefault(''),
     description:
-      'CA certificates that nodes trust, such as that of a proxy that inspects TLS. PEM text or a file, at most 8 KiB.',
+      'CA certificates that nodes trust, such as that of a proxy that inspects TLS. PEM text or a file, at most 6 KiB.',
     isFreeText: true,
     onChange: NEW_MACHINES,
     unset: 'none',

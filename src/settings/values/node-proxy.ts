@@ -44,7 +44,7 @@ export const nodeProxy = z
   })
 
 // User data has room for 16 kB.
-const MAX_CERTIFICATES_BYTES = 8192
+const MAX_CERTIFICATES_BYTES = 6144
 
 const PEM = /-----BEGIN CERTIFICATE-----([^-]*)-----END CERTIFICATE-----/g
 
@@ -66,7 +66,7 @@ function readCertificates(text: string): { text: string } | { fault: string } {
   try {
     const pem = encoded.map((der) => new X509Certificate(der).toString().trim()).join('\n')
     return pem.length > MAX_CERTIFICATES_BYTES
-      ? { fault: `has ${encoded.length} certificates, which exceed 8 KiB. Give only your company’s root CA` }
+      ? { fault: `has ${encoded.length} certificates, which exceed 6 KiB. Give only your company’s root CA` }
       : { text: pem }
   } catch {
     return { fault: 'has a damaged certificate' }
