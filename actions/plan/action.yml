@@ -142,7 +142,7 @@ inputs:
     description: URL of the proxy through which nodes reach the internet, optionally followed by host names to reach without it. The cluster’s own addresses are added for you.
     required: false
   node-ca:
-    description: CA certificates that nodes trust, such as that of a proxy that inspects TLS. PEM text or a file, at most 8 KiB.
+    description: CA certificates that nodes trust, such as that of a proxy that inspects TLS. PEM text or a file, at most 6 KiB.
     required: false
   security-group-ids:
     description: Up to four extra security groups for all machines.
