@@ -1,6 +1,6 @@
 # Copy to .github/workflows/ of your repository, and describe your cluster in clusters/staging.yaml. A pull request shows the plan,
 # a merge applies it, and each night a run repairs and verifies the cluster.
-# Set the repository variables RKE2_ROLE (ARN of the IAM role) and AWS_REGION first. For the plan, see workflows/README.md.
+# Set the repository variables RKE2_ROLE (ARN of the IAM role) and AWS_REGION first. For the plan's RKE2_PLAN_ROLE, see workflows/README.md.
 name: cluster-in-git
 
 on:
@@ -54,6 +54,8 @@ jobs:
     if: github.event_name != 'pull_request'
     runs-on: ubuntu-latest
     timeout-minutes: 350 # replacing machines can take hours, and rke2-action renews its credentials meanwhile
+    env:
+      RKE2_ACTION_RENEW_CREDENTIALS: 'true' # this job has no session policy that a renewal would drop
     # A merge must not take the place of a waiting nightly run, or the reverse. on-busy makes them take turns.
     concurrency:
       group: cluster-in-git-${{ github.event_name == 'schedule' && 'repair' || 'apply' }}

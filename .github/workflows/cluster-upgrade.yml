@@ -104,6 +104,8 @@ jobs:
     runs-on: ${{ startsWith(inputs.runs-on, '[') && fromJSON(inputs.runs-on) || inputs.runs-on || 'ubuntu-latest' }}
     environment: ${{ inputs.environment }}
     timeout-minutes: 360 # the action renews its credentials; the next run continues
+    env:
+      RKE2_ACTION_RENEW_CREDENTIALS: 'true' # this job has no session policy that a renewal would drop
     permissions:
       contents: read
       id-token: write

@@ -1,5 +1,5 @@
 import { once } from 'node:events'
-import { writeFileSync } from 'node:fs'
+import { mkdirSync, writeFileSync } from 'node:fs'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { join } from 'node:path'
@@ -105,6 +105,26 @@ test('saved-cluster saves at night, and tests a pull request on a copy', async (
   const { jobs } = await pass('saved-cluster', PULL)
   expect(jobs).toEqual({ 'saved-cluster/lane': 'success', 'saved-cluster/test': 'success' })
   expect([await account.machines(), await leftovers()]).toEqual([[], save])
+})
+
+test('cluster-in-git creates the cluster of its file, applies a merge, and keeps it in the nightly run', async () => {
+  await start()
+  const merge = (agents: number) => {
+    mkdirSync(join(account.caller, 'clusters'), { recursive: true })
+    writeFileSync(
+      join(account.caller, 'clusters/staging.yaml'),
+      `servers: 1\nagents: ${agents}\nprotect: true\n`,
+    )
+    return pass('cluster-in-git', {
+      event: 'push',
+      payload: { ref: 'refs/heads/main' },
+      more: { profile: 'quick' },
+    })
+  }
+  await merge(1)
+  await merge(2)
+  await pass('cluster-in-git', { event: 'schedule', more: { profile: 'quick' } })
+  expect(await account.machines()).toEqual(['staging-agent-1', 'staging-agent-2', 'staging-server-1'])
 })
 
 test('scale-cluster adds an agent', async () => {

@@ -34,7 +34,7 @@ const written = (permissions: Job['permissions'] = {}) =>
     .join()
 
 test('every reusable workflow and every caller is tested', () => {
-  expect({ reusable: reusable.length, callers: callers.length }).toEqual({ reusable: 8, callers: 14 })
+  expect({ reusable: reusable.length, callers: callers.length }).toEqual({ reusable: 8, callers: 15 })
 })
 
 describe('every workflow', () => {
@@ -85,7 +85,8 @@ describe('every job', () => {
   test.each(jobs.filter(([, job]) => !job.uses))('%s has a timeout', (name, job) => {
     // Credentials last an hour, unless the action renews them. Our own long jobs have none.
     const mayTakeLong =
-      usesOneOf(job, /actions\/upgrade/) || /(ci.yml gate|real-cluster.yml (conformance|day-2))$/.test(name)
+      usesOneOf(job, /actions\/upgrade/) ||
+      /(cluster-in-git.yml up|ci.yml gate|real-cluster.yml (conformance|day-2))$/.test(name)
     expect(job['timeout-minutes']).toBeLessThanOrEqual(mayTakeLong ? 360 : 60)
   })
 
@@ -359,4 +360,11 @@ test('every workflow to copy has a test that runs it with the real actions', () 
   )
   const names = callers.map((file) => file.replace(/^.*\/|\.yml$/g, ''))
   expect(names.filter((name) => !tests.some((text) => text.includes(`'${name}'`)))).toEqual([])
+})
+
+// Without the variable, only the roles of setup are renewed.
+test.each(
+  jobs.filter(([, job]) => job['timeout-minutes'] > 60 && JSON.stringify(job).includes('role-to-assume')),
+)('%s outlasts its credentials, so it lets any role renew them', (_, job) => {
+  expect(job['env']).toMatchObject({ RKE2_ACTION_RENEW_CREDENTIALS: 'true' })
 })

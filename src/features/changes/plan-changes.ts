@@ -10,8 +10,10 @@ import {
   nodeNamesOf,
 } from '../../decisions/state/nodes.ts'
 import { findReadyServer } from '../../phases/nodes/ready-server.ts'
+import { UserError } from '../../runtime/errors.ts'
 import { firstLines, formatNames } from '../../runtime/name-ranges.ts'
 import { settingOf, step } from '../../runtime/next-step.ts'
+import { showValue } from '../../settings/resolve/describe-change.ts'
 import { type Placement, UNKNOWN_PLACEMENT } from '../drain/placement.ts'
 import { readPlacement } from '../drain/read-placement.ts'
 import { describeRemoval } from '../scale/describe-removal.ts'
@@ -70,6 +72,7 @@ export async function planChanges(context: ResolvedContext, options: UpOptions):
   const removal = scaled?.remove.length ? scaled : undefined
   const leaving = removal?.remove ?? []
   const all = await planReplacements(context, findReplaced(context, nodes, leaving))
+  assertNotByOmission(context, all.replacements)
   const replacements = options.confirm ? all.replacements : withoutUnconfirmed(context, all.replacements)
   const except = [...leaving, ...replacements.map(({ node }) => node)]
   const restarts = version !== undefined || changes.pending.length > 0 || needsRegistries(context)
@@ -112,6 +115,23 @@ async function planReplacements(context: ResolvedContext, nodes: readonly Cluste
     await findReadyServer(context, (await context.nodes()).servers),
   )
   return { replacements: nodes.map((node) => planReplacement(context, node, placement)), placement }
+}
+
+/** `confirm` agrees to what the user has ordered, and an omission is no order to destroy. */
+function assertNotByOmission({ changes }: ResolvedContext, replacements: readonly Replacement[]): void {
+  const harmful = replacements.find(
+    ({ risks, settings }) => risks.length && settings.every((name) => changes.reverted.includes(name)),
+  )
+  if (!harmful) return
+  const { node, risks, settings } = harmful
+  const defaults = settings.map((name) => `${name}: ${showValue(name, changes.chosen[name])}`)
+  throw new UserError(
+    `${settings.join(', ')}: removed from config, but the default would replace ${node.name}, and ${risks[0]?.text}`,
+    {
+      code: 'omission-destroys',
+      hint: `Nothing was changed. Add it again, or write ${defaults.join(' and ')} to change it.`,
+    },
+  )
 }
 
 /** What only an earlier run has ordered must not keep this one from repairing the cluster. It stays pending. */

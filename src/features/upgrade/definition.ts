@@ -13,7 +13,7 @@ export const upgrade = defineOperation({
   id: 'upgrade',
   name: 'Upgrade an RKE2 cluster',
   description:
-    'Upgrades RKE2 on a running cluster, one node at a time, and stops if a node does not come back.',
+    'Upgrades RKE2 on a running cluster, restarting its nodes in turn, and stops if a node does not come back.',
   icon: 'chevrons-up',
   inputs: inputsOf(
     {
@@ -31,7 +31,7 @@ export const upgrade = defineOperation({
         .prefault('false')
         .meta({ shortHelp: 14 })
         .describe(
-          'Restart RKE2 one node at a time, even if there is nothing to upgrade. This renews certificates that expire within 120 days.',
+          'Restart RKE2 on the nodes in turn, even if there is nothing to upgrade. This renews certificates that expire within 120 days.',
         ),
       'replace-outdated': flag
         .prefault('false')
@@ -63,7 +63,7 @@ export const upgrade = defineOperation({
   post: endJob,
   command: {
     name: 'upgrade',
-    summary: 'Upgrade RKE2 one node at a time, optionally while your tests run.',
+    summary: 'Upgrade RKE2 on the nodes in turn, optionally while your tests run.',
     examples: [
       'upgrade demo --rke2-version latest --dry-run',
       'upgrade demo --rke2-version latest -- npm test',

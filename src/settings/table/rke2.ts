@@ -148,6 +148,7 @@ export const rke2Settings = {
     schema: auditPolicy.prefault(''),
     readScalar: auditScalar,
     description: 'Kubernetes audit policy, as YAML or a file path.',
+    ifOmitted: (policy) => Boolean(policy) && 'its default would end the audit log',
     isFreeText: true,
     onChange: RESTART,
     unset: 'none',

@@ -105,3 +105,18 @@ test('RKE2’s own uploads don’t end by omission', async () => {
   const { merge, refused } = await inGit({ ...SMALL, 'rke2-server-config': uploads })
   await refused(`up ${merge({ 'rke2-server-config': undefined })}`, 'settings-omitted', 'etcd-s3')
 })
+
+test('an omission replaces no machine that has data, even with confirm, until the default is written', async () => {
+  const { merge, refused, up, machines } = await inGit({ ...SMALL, 'server-instance-type': 'm7i.large' })
+  const line = `up ${merge({ 'server-instance-type': undefined })} --confirm shop`
+  await refused(line, 'omission-destroys', 'only server', 'server-instance-type: t3.large')
+  await up({ 'server-instance-type': 't3.large' }, '--confirm shop')
+  expect(machines().map(({ type }) => type)).toEqual(['t3.large', 't3.large'])
+})
+
+test('an omission does not end the audit log', async () => {
+  const policy = { apiVersion: 'audit.k8s.io/v1', kind: 'Policy', rules: [{ level: 'Metadata' }] }
+  const { merge, run, up } = await inGit({ ...SMALL, 'audit-policy': policy })
+  expect((await run(`up ${merge({ 'audit-policy': undefined })}`)).text).toContain('write audit-policy: none')
+  await up({ 'audit-policy': 'none' })
+})
