@@ -14,7 +14,7 @@ inputs:
     required: false
 outputs:
   clusters:
-    description: "The clusters as a JSON list: name, region, topology, servers, agents, notRunning (nodes that are down), rke2Version (the newest), rke2Versions (several during an unfinished upgrade), createdAt, expiresAt, protected, usd (cost so far), run and repository (which created it). Unknown values are null."
+    description: "The clusters as a JSON list: name, region, topology, servers, agents, notRunning (nodes that are down), missing (machines that it lacks), pending (settings that it lacks), rke2Version (the newest), rke2Versions (several during an unfinished upgrade), createdAt, expiresAt, protected, usd (cost so far), run and repository (which created it). Unknown values are null."
   volumes:
     description: "Volumes that have outlived their clusters, as a JSON list: cluster, id, name, usdPerMonth, and the command that deletes each."
   saved:

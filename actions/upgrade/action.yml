@@ -1,6 +1,6 @@
 # Generated from src/ by `npm run bundle`. Edit the zod schema of the action instead.
 name: Upgrade an RKE2 cluster
-description: Upgrades RKE2 on a running cluster, one node at a time, and stops if a node does not come back.
+description: Upgrades RKE2 on a running cluster, restarting its nodes in turn, and stops if a node does not come back.
 author: rke2-action
 branding:
   icon: chevrons-up
@@ -58,7 +58,7 @@ inputs:
     description: Bash command, such as your tests, to run against the cluster during the upgrade. It runs with -e -o pipefail, and fails the step if it fails.
     required: false
   restart:
-    description: Restart RKE2 one node at a time, even if there is nothing to upgrade. This renews certificates that expire within 120 days.
+    description: Restart RKE2 on the nodes in turn, even if there is nothing to upgrade. This renews certificates that expire within 120 days.
     required: false
     default: "false"
   replace-outdated:

@@ -3,6 +3,7 @@ import { findOutdated, GIVEN_AT_START, readApplied, shortId, withApplied } from 
 import { findFormerItems, stillNeeded } from '../stored/former-items.ts'
 import { parseSettings } from '../stored/kept-settings.ts'
 import { findOutdatedMachines, lackedSettings } from '../stored/outdated-machines.ts'
+import { findEntry } from '../table/inputs.ts'
 import { type ClusterSpec, specOf } from '../table/spec.ts'
 import type { Desired } from './desired-settings.ts'
 import type { FoundCluster, Observed } from './observed.ts'
@@ -23,7 +24,8 @@ export function resolveApplied(
   const stored = parseSettings(text ?? '{}')
   const from = { ...specOf(stored), registries }
   const hasStarted = progress === 'started' && nodes.servers.length > 0
-  const isKnown = (name: string) => name === 'registries' || name in stored
+  const isKnown = (name: string) =>
+    name === 'registries' || name in stored || Boolean(text && findEntry(name)?.stored?.isUnusedIfMissing)
   const record = {
     outdated: findOutdated(earlier.outdated ?? [], allNodes(nodes), {
       from,

@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto'
 import * as z from 'zod'
 import type { ClusterNode } from '../../decisions/state/nodes.ts'
+import { isOwnMachine } from '../../decisions/state/nodes.ts'
 import { asciiJson } from '../../decisions/values/ascii-json.ts'
 import type { ClusterSpec } from '../table/spec.ts'
 import { type AgentGroup, agentGroups, DEFAULT_GROUP } from '../values/agent-groups.ts'
@@ -64,8 +65,9 @@ const GIVEN_ONCE: Readonly<Record<string, (spec: ClusterSpec, node: ClusterNode)
   image: (spec, node) => findGroup(spec, node)?.image ?? spec.image,
   'agent-capacity-type': (spec, node) => findGroup(spec, node)?.capacityType,
   'tailscale-server': (spec) => spec.tailscaleServer ?? '',
-  'node-proxy': (spec) => spec.nodeProxy,
-  'node-ca': (spec) => spec.nodeCa,
+  // The user's own machines get these two in each run.
+  'node-proxy': (spec, node) => (isOwnMachine(node) ? undefined : spec.nodeProxy),
+  'node-ca': (spec, node) => (isOwnMachine(node) ? undefined : spec.nodeCa),
   registries: (spec) => spec.registries,
   'node-setup': (spec, node) => {
     const group = spec.nodeGroups.find(({ name }) => name === findGroup(spec, node)?.name)
