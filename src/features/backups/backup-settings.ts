@@ -39,7 +39,8 @@ export const backupSettings = {
       'Backup interval, such as 6h, or 1d for midnight UTC. `none` ends scheduled backups. Requires `backup-to`. Default: `1d`, but `backup` starts no schedule unasked.',
     onChange: 'applied',
     unset: 'its-default',
-    ifOmitted: (seconds, byDefault) => Boolean(seconds) && !byDefault && ENDS_BACKUPS,
+    ifOmitted: (seconds, byDefault, settings) =>
+      Boolean(seconds && settings['backup-to']) && !byDefault && ENDS_BACKUPS,
     inRestore: keepsBackingUp,
     inCopy: 'backups',
     actions: ['backup'],

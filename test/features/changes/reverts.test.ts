@@ -120,3 +120,9 @@ test('an omission does not end the audit log', async () => {
   expect((await run(`up ${merge({ 'audit-policy': undefined })}`)).text).toContain('write audit-policy: none')
   await up({ 'audit-policy': 'none' })
 })
+
+test('the schedule may leave the file once backup-to is none', async () => {
+  const { up, machines } = await inGit({ ...SMALL, 'backup-to': 's3://acme', 'backup-every': '6h' })
+  await up({ 'backup-to': 'none', 'backup-every': undefined })
+  expect(machines().at(-1).backup).toBeUndefined()
+})
