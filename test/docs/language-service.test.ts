@@ -36,6 +36,7 @@ const OTHERS: Readonly<Record<string, Readonly<Record<string, boolean>>>> = {
   'aws-actions/configure-aws-credentials': {
     'aws-region': true,
     'role-to-assume': false,
+    'allowed-account-ids': false,
     'role-duration-seconds': false,
     'unset-current-credentials': false,
   },
