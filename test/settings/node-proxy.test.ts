@@ -56,7 +56,6 @@ test.each([
 const userDataOf = (settings: object) =>
   bootScript(readRequest({ 'cluster-name': 'shop', ...settings }).spec, {
     version: 'v1.37.4+rke2r1',
-    region: 'eu-west-1',
     expiresAt: 0,
   })
 

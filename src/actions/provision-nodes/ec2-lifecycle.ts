@@ -5,6 +5,7 @@ import { reportCaller } from '../../context/open-context.ts'
 import { ownership } from '../../context/ownership.ts'
 import { awaitWithinTimeout, retryUntilVisible } from '../../context/retry-until-visible.ts'
 import { isBalanced } from '../../decisions/network/port-matrix.ts'
+import { endpointHosts } from '../../decisions/network/proxy-settings.ts'
 import {
   allNodes,
   type ClusterNode,
@@ -83,7 +84,6 @@ async function provision(context: ResolvedContext): Promise<void> {
     securityGroup: groups.nodes,
     instanceProfiles,
     balancer: balancer?.dnsName,
-    region: context.aws.region,
     tags,
     expiresAt: owner.expiresAt,
   })
@@ -98,7 +98,11 @@ async function provision(context: ResolvedContext): Promise<void> {
   if (balancer) await adoptBalancer(context, balancer.dnsName, formerServers)
   if (launched.length) await warnAboutLostRegistries(context, { servers: formerServers, agents: [] })
   warnAboutExtraMachines(context, nodes)
-  const addresses = [...network.subnets.map(({ cidr }) => cidr), ...(balancer ? [balancer.dnsName] : [])]
+  const addresses = [
+    ...network.subnets.map(({ cidr }) => cidr),
+    ...(balancer ? [balancer.dnsName] : []),
+    ...endpointHosts(context.spec, context.aws.region),
+  ]
   await setProxy(context, allNodes(nodes), addresses)
   await setUpNodes(context, allNodes(nodes))
   // The disks of a copy have RKE2.

@@ -25,7 +25,6 @@ export interface LaunchSettings {
   readonly instanceProfiles: Readonly<Record<Role, string>>
   /** DNS name of the load balancer, if there is one. */
   readonly balancer?: string | undefined
-  readonly region: string
   readonly tags: Tags
   /** Milliseconds since the epoch. */
   readonly expiresAt: number
@@ -99,7 +98,6 @@ function launchAt(
     instanceProfile: settings.instanceProfiles[planned.role],
     userData: bootScript(spec, {
       version: rke2Version,
-      region: settings.region,
       expiresAt: settings.expiresAt,
     }),
     ...(stops && { stopsOnShutdown: true }),

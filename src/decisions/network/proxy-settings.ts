@@ -5,7 +5,7 @@ import { AGENT_SERVICES, isInS3 } from './egress.ts'
 
 export type ProxySpec = Pick<
   ClusterSpec,
-  'nodeProxy' | 'nodeCa' | 'machines' | 'createEndpoints' | 'artifactUrl' | 'clusterCidr' | 'serviceCidr'
+  'nodeProxy' | 'nodeCa' | 'createEndpoints' | 'artifactUrl' | 'clusterCidr' | 'serviceCidr'
 >
 
 // Python and older versions of curl know no ranges, so the loopback and metadata addresses are listed one by one.
@@ -21,17 +21,17 @@ export function isAgentBehindProxy({ nodeProxy, createEndpoints }: ProxySpec): b
 }
 
 /** The hosts that an EC2 instance reaches through VPC endpoints. */
-function endpointHosts(spec: ProxySpec, region: string): string[] {
-  if (spec.machines !== 'ec2' || isAgentBehindProxy(spec)) return []
+export function endpointHosts(spec: ProxySpec, region: string): string[] {
+  if (isAgentBehindProxy(spec)) return []
   const domain = region.startsWith('cn-') ? 'amazonaws.com.cn' : 'amazonaws.com'
   const mirror = spec.createEndpoints && isInS3(spec.artifactUrl) ? [new URL(spec.artifactUrl).hostname] : []
   return [...[...AGENT_SERVICES, 'ec2messages'].map((service) => `${service}.${region}.${domain}`), ...mirror]
 }
 
-/** The settings of lib/proxy.sh. @param addresses the names, addresses and ranges of the cluster's machines and its load balancer */
-export function proxySettings(spec: ProxySpec, region: string, addresses: readonly string[] = []) {
+/** The settings of lib/proxy.sh. @param addresses the names, addresses and ranges of the cluster's machines, load balancer and VPC endpoints */
+export function proxySettings(spec: ProxySpec, addresses: readonly string[] = []) {
   const { url, direct } = parseNodeProxy(spec.nodeProxy)
-  const own = [spec.clusterCidr, spec.serviceCidr, ...addresses, ...endpointHosts(spec, region)]
+  const own = [spec.clusterCidr, spec.serviceCidr, ...addresses]
   const hosts = new Set([...ALWAYS_DIRECT, ...own, ...direct])
   return { PROXY_URL: url, DIRECT_HOSTS: [...hosts].join(','), CERTIFICATES: spec.nodeCa }
 }

@@ -1,13 +1,8 @@
 import { chooseMachines } from '../../actions/provision-nodes/choose-machines.ts'
 import type { ResolvedContext } from '../../context/context.ts'
 import { settingsToReplaceFor } from '../../context/destroy.ts'
-import {
-  allNodes,
-  type ClusterNode,
-  type ClusterNodes,
-  isOwnMachine,
-  isStaying,
-} from '../../decisions/state/nodes.ts'
+import { allNodes, type ClusterNode, type ClusterNodes, isStaying } from '../../decisions/state/nodes.ts'
+import { sourceFor } from '../../platform/machines/find-machines.ts'
 import { distinct } from '../../runtime/distinct.ts'
 import { UserError } from '../../runtime/errors.ts'
 import { silentLog } from '../../runtime/log.ts'
@@ -101,7 +96,7 @@ export async function assertReplaceable(
 /** Returns the context with the order to replace each machine that would get another image today. It is stored like a changed `image`. */
 export async function orderNewImages(context: ResolvedContext): Promise<ResolvedContext> {
   const { changes, spec } = context
-  if (allNodes(changes.nodes).some(isOwnMachine))
+  if (!sourceFor(spec).isDisposable)
     throw new UserError(
       `replace-outdated: ${spec.clusterName} runs on your own machines, which have no image that could be replaced`,
       {

@@ -63,7 +63,7 @@ export const inviteWith = (options: InvitationOptions): Phase => ({
 
 /** @returns the names of its parameters; none without a proxy and a CA */
 async function storeProxyScript({ aws, spec }: Context, tags: Tags): Promise<string[]> {
-  const parts = spec.nodeProxy || spec.nodeCa ? proxyScriptParts(proxySettings(spec, aws.region)) : []
+  const parts = spec.nodeProxy || spec.nodeCa ? proxyScriptParts(proxySettings(spec)) : []
   const description = `Script that sets up the proxy on a machine of the RKE2 cluster ${spec.clusterName}`
   const secrets = parts.map((value, at) => ({ name: names.proxyScript(spec.clusterName, at + 1), value }))
   for (const secret of secrets)

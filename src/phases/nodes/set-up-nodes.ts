@@ -1,6 +1,7 @@
 import { randomUUID } from 'node:crypto'
 import type { Context, ResolvedContext } from '../../context/context.ts'
-import { type ClusterNode, isOwnMachine } from '../../decisions/state/nodes.ts'
+import type { ClusterNode } from '../../decisions/state/nodes.ts'
+import { sourceFor } from '../../platform/machines/find-machines.ts'
 import { nodeAnswersOf } from '../../platform/nodes/node-failure.ts'
 import { redactUserOutput } from '../../platform/nodes/redact-secrets.ts'
 import { runForEach } from '../../platform/nodes/run-together.ts'
@@ -62,7 +63,7 @@ async function runSetup(
     namesOf(nodes.filter(({ name }) => statuses.get(name)?.state === state))
   if (namesIn('done')) log.info(`${setup.title} succeeded on ${namesIn('done')}`)
   const areReplaced =
-    changes.appliesAll && changes.ordered.includes('node-setup') && !nodes.some(isOwnMachine)
+    changes.appliesAll && changes.ordered.includes('node-setup') && sourceFor(spec).isDisposable
   if (namesIn('too-late') && setup.input in changes.chosen && !areReplaced)
     log.warning(
       `${setup.title} has not run on ${namesIn('too-late')}, because RKE2 has already started there. To run a script there, use ${step('exec')}`,

@@ -17,12 +17,9 @@ export const downloadsAtBoot = ({ artifactUrl, nodeProxy, nodeCa }: ProxySpec): 
  * read the account can read it. So of all that the user wrote, it has only the proxy and the CA without which no command could reach it.
  * @throws Error if it is too long for EC2, which would be a bug
  */
-export function bootScript(
-  spec: ProxySpec,
-  options: { version: string; region: string; expiresAt: number },
-): string {
-  const { version, region, expiresAt } = options
-  if (isAgentBehindProxy(spec)) return userData(bootBehindProxy, proxySettings(spec, region), expiresAt)
+export function bootScript(spec: ProxySpec, options: { version: string; expiresAt: number }): string {
+  const { version, expiresAt } = options
+  if (isAgentBehindProxy(spec)) return userData(bootBehindProxy, proxySettings(spec), expiresAt)
   if (!downloadsAtBoot(spec)) return userData('install_rke2() { fresh=false; }', {}, expiresAt)
   const settings = { RKE2_VERSION: version, ARTIFACTS_URL: artifactsUrl(spec.artifactUrl, version) }
   return userData('source lib/install.sh', settings, expiresAt)

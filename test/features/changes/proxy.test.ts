@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals'
-import { running } from '../../operations/running.ts'
+import { ONE, running, start } from '../../operations/running.ts'
 import { invited, SIZE } from '../own-machines/invited.ts'
 
 const PROXY = '--node-proxy http://proxy.corp:3128'
@@ -24,4 +24,11 @@ test('a cluster whose stored settings are older than node-proxy gets new machine
     Overwrite: true,
   })
   expect((await ok(`plan shop ${PROXY}`)).text).toMatch(/replace shop-agent-1 .*node-proxy/)
+})
+
+test('with a proxy that needs a login, EC2 nodes reach Systems Manager without it', async () => {
+  const { account, ok } = await start()
+  await ok(`up shop ${ONE} --checks api --node-proxy http://ci:hunter2@proxy.corp:3128`)
+  const { settings } = account.sent.findLast(({ name }) => name === 'set-proxy')
+  expect(settings.DIRECT_HOSTS.split(',')).toContain('ssmmessages.eu-west-1.amazonaws.com')
 })

@@ -36,7 +36,9 @@ def main() -> None:
     try:
         for name in os.environ['NAMES'].split():
             found = json.loads(kube.kubectl('get', 'node', name, '-ojson'))
-            kube.kubectl('patch', 'node', name, '--type=merge', '-p', json.dumps(patch_for(found, wanted, former)))
+            kube.kubectl(
+                'patch', 'node', name, '--type=merge', '-p', json.dumps(patch_for(found, wanted, former))
+            )
     except kube.KubeError as error:
         node.answer({'missing': str(error)[:300]})
     else:

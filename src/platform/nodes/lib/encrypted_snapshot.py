@@ -19,7 +19,9 @@ def blocks_of(file: IO[bytes], end: int) -> Iterator[bytes]:
 
 def encrypt(key: str, source: IO[bytes], target: IO[bytes]) -> None:
     target.write(HEADER)
-    target.writelines(openssl.encrypt(bytes.fromhex(key), blocks_of(source, os.fstat(source.fileno()).st_size)))
+    target.writelines(
+        openssl.encrypt(bytes.fromhex(key), blocks_of(source, os.fstat(source.fileno()).st_size))
+    )
 
 
 def is_encrypted(file: IO[bytes]) -> bool:

@@ -17,7 +17,7 @@ const copy = (hours = 4) => copyBootScript({ keys: [], config: '', expiresAt: Da
 const plain = (hours: number) =>
   bootScript(
     { artifactUrl: 'http://localhost', nodeProxy: '', nodeCa: '' },
-    { version: 'v1.35.4+rke2r1', region: 'eu-west-1', expiresAt: Date.now() + hours * HOUR },
+    { version: 'v1.35.4+rke2r1', expiresAt: Date.now() + hours * HOUR },
   )
 
 /** A machine with the disk of another one. Its `curl` only knows the id of this machine, and no time passes in `sleep`. */

@@ -110,7 +110,9 @@ def main(sender: bytes = b'', wrapped: bytes = b'', message: bytes = b'') -> int
         print('{"nodeKey":"' + base64.b64encode(to_der('i2d_PUBKEY', own)).decode() + '"}')
         return 0
     ended = run(decrypt(key, message))
-    reply = b''.join(openssl.encrypt(derive(secret, b'A256GCM'), [zlib.compress(ended.stdout)], message[:IV_BYTES]))
+    reply = b''.join(
+        openssl.encrypt(derive(secret, b'A256GCM'), [zlib.compress(ended.stdout)], message[:IV_BYTES])
+    )
     print('encrypted:' + base64.b64encode(reply).decode())
     # A shell reports a signal in this way.
     return ended.returncode if ended.returncode >= 0 else 128 - ended.returncode
