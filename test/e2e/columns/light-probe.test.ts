@@ -38,7 +38,7 @@ async function killScaleInItsDrain(cluster: LiveCluster) {
 
 async function shrinkUnnoticed(cluster: LiveCluster) {
   expect(await logOf(cluster, 'plan', { agents: 1, 'rke2-version': NEW })).toMatch(
-    /Plan for scale.*remove bench-agent-2.*Plan for upgrade/s,
+    /Plan for up:.*remove bench-agent-2.*download RKE2/s,
   )
   const { code } = await cluster.start('scale', { agents: 1, probe: SHOP_URL, 'max-failed-probes': 0 }).ended
   const log = readFileSync(cluster.report().findings[0]?.requestLog ?? '', 'utf8')
