@@ -5,6 +5,7 @@ import { expect, test } from '@jest/globals'
 import { attempt } from '../../src/runtime/attempt.ts'
 import { entries } from '../../src/settings/table/inputs.ts'
 import { dockerFiles, imageOf, writeArchive } from '../features/container-images/make-archive.ts'
+import { invited, KEY } from '../features/own-machines/invited.ts'
 import { issueCertificate } from '../issue-certificate.ts'
 import { keyOf, MAIN } from './stack.ts'
 import { withStack } from './with-stack.ts'
@@ -92,7 +93,7 @@ const withMarker = (texts: string[]) =>
 
 test('every input that is marked as free text gets a marker', () => {
   const free = Object.keys(entries).filter((name) => entries[name].isFreeText)
-  // Only own machines have this one. It travels like the others.
+  // Only own machines have this one, so it has a test of its own.
   expect(free.filter((name) => !(name in settingsOf(0)))).toEqual(['tailscale-server'])
 })
 
@@ -158,3 +159,11 @@ test('nothing that the user wrote is readable in the account, or in a log', asyn
   expect(new Set(encrypted.map(({ keyId }) => keyId))).toEqual(new Set([keyOf(world)]))
   expect(withMarker(account.sent.flatMap(textsIn)).length).toBeGreaterThan(10)
 }, 120_000)
+
+test('the URL of a Tailscale server is not readable in the account, or in a log', async () => {
+  const options = `--topology edge --servers 1 --agents 0 --ttl 4h --tailscale-key ${KEY}`
+  const { ok, world, account } = await invited(options, ['server-1'])
+  const { text } = await ok(`up site ${options} --tailscale-server https://headscale.example/${MARKER}`)
+  expect(withMarker([text, ...textsIn([world, account.bucket])])).toEqual([])
+  expect(withMarker(account.sent.flatMap(textsIn))).not.toEqual([])
+})

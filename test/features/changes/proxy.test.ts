@@ -8,6 +8,7 @@ test('own machines get a new proxy at once, and the run says what must restart',
   const { ok, account } = await invited(`--machines own ${SIZE} --ttl 4h`, ['server-1'])
   await ok(`up site --machines own ${SIZE}`)
   expect((await ok(`up site ${PROXY}`)).text).toMatch(/upgrade site .*--restart/)
+  expect((await ok('upgrade site --restart')).scripts.map(({ name }) => name)).toContain('upgrade-rke2')
   expect((await ok('list')).text).not.toContain('pending')
   await ok('up site --node-proxy none')
   expect(account.sent.findLast(({ name }) => name === 'set-proxy').settings.PROXY_URL).toBe('')
