@@ -43,8 +43,7 @@ test('the six actions create and verify a cluster without loading S3’s client,
   }
 
   const { checks: _, ...sources } = cloud.inputs
-  // The trial of HTTPS health checks may wait for 35 real seconds.
-  const config = '{health-check: classic, api-access: none}'
+  const config = '{api-access: none}'
   await uses('provision-nodes', { ...sources, ttl: '4h', servers: '3', agents: '1', config })
   for (const action of SIX.slice(1, -1)) await uses(action)
   expect(await uses('verify-ha')).toMatchObject({ verdict: 'pass' })

@@ -63,6 +63,19 @@ test('a ready server that fails HTTPS checks brings TCP checks back for good', a
   expect([...world.parameters.keys()]).toEqual([])
 })
 
+test('a new cluster gets HTTPS checks before its server passes TCP checks, whose verdict it would have to outlast', async () => {
+  const { ok, world, before } = await start()
+  const verdicts: string[] = []
+  before('elbv2', 'ModifyTargetGroup', ({ TargetGroupArn }) => {
+    const { targets } = world.targetGroups.get(TargetGroupArn)
+    verdicts.push(...[...targets.values()].map(({ check }) => check.verdict))
+  })
+  const { text } = await ok('up shop --servers 1 --agents 0')
+  expect(text).toMatch(/checks the API servers with HTTPS.*API ready/s)
+  expect(verdicts).not.toContain('healthy')
+  expect(protocolsOf(world)).toEqual(['HTTPS', 'HTTPS'])
+})
+
 test('verdicts from before the switch to HTTPS don’t count', async () => {
   const { ok, wait, world } = await start({ from: `${SHARED_TOKEN}-groups` })
   world.speed = 1

@@ -11,6 +11,7 @@ import { ownStorageClass, storageManifest } from '../../decisions/node-config/st
 import { failurePolicy } from '../../decisions/rke2/failure-policy.ts'
 import type { Rke2Settings } from '../../decisions/rke2/rke2-settings.ts'
 import type { ClusterNode } from '../../decisions/state/nodes.ts'
+import { updateHealthChecks } from '../../phases/balancer/health-checks.ts'
 import {
   assertNoForeignData,
   awaitJoined,
@@ -88,7 +89,14 @@ async function bootstrap(
   await runTogether(context, [
     (own) => startAndAwait(own, plan.start, isNew),
     (own) => (isNew ? beside(own, plan.start) : undefined),
+    (own) => (isNew ? prepareHealthChecks(own) : undefined),
   ])
+}
+
+/** Once a server has passed TCP checks, a switch to HTTPS has to wait until that verdict is outdated. */
+async function prepareHealthChecks(context: ResolvedContext): Promise<void> {
+  const balancer = await context.balancer()
+  if (balancer) await updateHealthChecks(context, balancer)
 }
 
 async function startAndAwait(context: ResolvedContext, first: ClusterNode, isNew: boolean): Promise<void> {
