@@ -1,5 +1,6 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { PassThrough } from 'node:stream'
 import { gzipSync, unzipSync } from 'node:zlib'
 import { expect, test } from '@jest/globals'
 import { attempt } from '../../src/runtime/attempt.ts'
@@ -7,6 +8,8 @@ import { entries } from '../../src/settings/table/inputs.ts'
 import { dockerFiles, imageOf, writeArchive } from '../features/container-images/make-archive.ts'
 import { invited, KEY } from '../features/own-machines/invited.ts'
 import { issueCertificate } from '../issue-certificate.ts'
+import { current } from '../simulator/process/current.ts'
+import { loadProgram } from '../simulator/process/load-program.ts'
 import { keyOf, MAIN } from './stack.ts'
 import { withStack } from './with-stack.ts'
 
@@ -159,6 +162,25 @@ test('nothing that the user wrote is readable in the account, or in a log', asyn
   expect(new Set(encrypted.map(({ keyId }) => keyId))).toEqual(new Set([keyOf(world)]))
   expect(withMarker(account.sent.flatMap(textsIn)).length).toBeGreaterThan(10)
 }, 120_000)
+
+test('the input of exec is not readable in the account, or in a log', async () => {
+  const program = await loadProgram()
+  const shared = (isAction: boolean) => {
+    Object.assign(current.running.process, { stdin: new PassThrough().end(MARKER) })
+    return program.shared(isAction)
+  }
+  const { ok, world, account } = await withStack({ program: { ...program, shared } })
+  const part = gzipSync(JSON.stringify({ ending: 'exited', code: 0, readInput: true })).toString('base64')
+  Object.assign(account.scripts, {
+    'write-input-part': () => ({}),
+    'join-input': () => ({}),
+    exec: () => ({ parts: 1, part, end: true }),
+  })
+  await ok('up shop --servers 1 --agents 0')
+  const { text } = await ok('exec shop --on all -- cp /dev/stdin password')
+  expect(withMarker([text, ...textsIn([world, account.bucket])])).toEqual([])
+  expect(withMarker(account.sent.flatMap(textsIn))).not.toEqual([])
+})
 
 test('the URL of a Tailscale server is not readable in the account, or in a log', async () => {
   const options = `--topology edge --servers 1 --agents 0 --ttl 4h --tailscale-key ${KEY}`
