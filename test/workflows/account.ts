@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { EC2 } from '@aws-sdk/client-ec2'
 import { IAM } from '@aws-sdk/client-iam'
@@ -7,7 +8,7 @@ import { startGithubApi } from '../github-api/github-api.ts'
 import { createRole, deployStack } from '../security/stack.ts'
 import { type Real, startReal } from './real.ts'
 import { root } from './repositories.ts'
-import { ACCOUNT, ROLES } from './roles.ts'
+import { ACCOUNT, PLAN_ROLE, ROLES } from './roles.ts'
 
 export type Account = Awaited<ReturnType<typeof startAccount>>
 
@@ -27,8 +28,10 @@ export async function startAccount(flags: readonly string[] = []) {
     account: ACCOUNT,
     region,
   })
+  const policyOf = (name) => JSON.parse(readFileSync(join(root, `policies/${name}.json`), 'utf8'))
+  await createRole(callIam, PLAN_ROLE.name, PLAN_ROLE.policies.map(policyOf))
   const sessions = {}
-  for (const RoleArn of Object.values(ROLES))
+  for (const RoleArn of [...Object.values(ROLES), PLAN_ROLE.arn])
     sessions[RoleArn] = (await sts.assumeRole({ RoleArn, RoleSessionName: 'job' })).Credentials
   const api = await startGithubApi({ tokens: { 'token-of-the-run': 'write' } })
   const env = {

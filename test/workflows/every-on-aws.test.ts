@@ -16,7 +16,7 @@ import type { WorkflowRun } from './act.ts'
 import { pullRequest } from './pull-request.ts'
 import { asInputs } from './real.ts'
 import { writeWorkflow } from './repositories.ts'
-import { ROLES } from './roles.ts'
+import { PLAN_ROLE, ROLES } from './roles.ts'
 
 // The files of workflows/ as they are, with the real actions and the roles of `setup`, in the local cloud. real-aws.test.ts has
 // create-ephemeral-cluster and scheduled-teardown, and every-on-runner.test.ts has test-pull-request.
@@ -107,23 +107,32 @@ test('saved-cluster saves at night, and tests a pull request on a copy', async (
   expect([await account.machines(), await leftovers()]).toEqual([[], save])
 })
 
-test('cluster-in-git creates the cluster of its file, applies a merge, and keeps it in the nightly run', async () => {
+test('cluster-in-git creates the cluster of its file, plans and applies a change, and keeps it in the nightly run', async () => {
   await start()
-  const merge = (agents: number) => {
+  const write = (settings: string) => {
     mkdirSync(join(account.caller, 'clusters'), { recursive: true })
-    writeFileSync(
-      join(account.caller, 'clusters/staging.yaml'),
-      `servers: 1\nagents: ${agents}\nprotect: true\n`,
-    )
-    return pass('cluster-in-git', {
-      event: 'push',
-      payload: { ref: 'refs/heads/main' },
-      more: { profile: 'quick' },
-    })
+    writeFileSync(join(account.caller, 'clusters/staging.yaml'), `servers: 1\nprotect: true\n${settings}\n`)
   }
-  await merge(1)
-  await merge(2)
-  await pass('cluster-in-git', { event: 'schedule', more: { profile: 'quick' } })
+  const more = { profile: 'quick' }
+  const merge = () => pass('cluster-in-git', { event: 'push', payload: { ref: 'refs/heads/main' }, more })
+  const plan = () =>
+    account.run({
+      ...PULL,
+      workflow: 'cluster-in-git',
+      vars: { RKE2_PLAN_ROLE: PLAN_ROLE.arn },
+      env: { STAND_IN_ENVIRONMENT: PLAN_ROLE.environment },
+    })
+  write('agents: 1')
+  await merge()
+  write('agents: 2\ncluster-cidr: 10.50.0.0/16')
+  const refused = await plan()
+  expect([refused.exitCode, refused.log]).toEqual([1, expect.stringContaining('could not be applied')])
+  write('agents: 2')
+  const planned = await plan()
+  expect([planned.exitCode, planned.log]).toEqual([0, expect.stringContaining('staging-agent-2')])
+  expect(await account.machines()).toEqual(['staging-agent-1', 'staging-server-1'])
+  await merge()
+  await pass('cluster-in-git', { event: 'schedule', more })
   expect(await account.machines()).toEqual(['staging-agent-1', 'staging-agent-2', 'staging-server-1'])
 })
 

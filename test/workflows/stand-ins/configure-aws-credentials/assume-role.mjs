@@ -4,9 +4,11 @@ import { appendFileSync } from 'node:fs'
 const { env } = process
 const [role, region] = [env['INPUT_ROLE-TO-ASSUME'], env['INPUT_AWS-REGION']]
 
-// The default subject of a job without an environment (github/docs, "OpenID Connect reference"). For a schedule, act has no ref.
-const context =
+// The default subject of a job (github/docs, "OpenID Connect reference"). For a schedule, act has no ref.
+// act doesn't tell a step its job's environment, so a test passes STAND_IN_ENVIRONMENT.
+const trigger =
   env.GITHUB_EVENT_NAME === 'pull_request' ? 'pull_request' : `ref:${env.GITHUB_REF || 'refs/heads/main'}`
+const context = env.STAND_IN_ENVIRONMENT ? `environment:${env.STAND_IN_ENVIRONMENT}` : trigger
 const claims = {
   aud: 'sts.amazonaws.com',
   sub: `repo:${env.GITHUB_REPOSITORY}:${context}`,
