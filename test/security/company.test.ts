@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs'
 import { expect, test } from '@jest/globals'
 import { policySchema } from '../../local-cloud/src/simulated-aws/world/policy.ts'
 import { ONE, running, start } from '../operations/running.ts'
@@ -52,6 +53,40 @@ test('a person gives the tags once, and everything that later commands create ha
     if (tags['rke2-action:cluster'] && !tags['cost-center']) untagged.push(id)
   await ok('down shop')
   expect(untagged).toEqual([])
+})
+
+test.each([
+  [MAIN, 'shop'],
+  [PULL_REQUEST, 'pr-1'],
+])('%s tags each rule of a security group, also with a tag that is added later', async (role, name) => {
+  const { ok, actAs, world } = await inCompany()
+  actAs(role)
+  await ok(`up ${name} --servers 1 --agents 0 --ttl 4h --checks api`)
+  await ok(`up ${name} --tags team=shop --checks api`)
+  const rules = [...world.securityGroups.values()]
+    .filter(({ name }) => name !== 'default')
+    .flatMap(({ rules }) => rules.filter(({ direction }) => direction === 'ingress'))
+  expect(rules.length).toBeGreaterThan(5)
+  for (const { id } of rules)
+    expect(world.tags.get(id)).toMatchObject({ 'cost-center': '4711', team: 'shop' })
+  await ok(`down ${name}`)
+  expect([...world.tags.keys()].filter((id) => id.startsWith('sgr-'))).toEqual([])
+})
+
+test('a role that may not tag rules creates them without tags, and says so', async () => {
+  const played = await start()
+  const policy = JSON.parse(readFileSync('policies/deploy.json', 'utf8'))
+  const Statement = [
+    ...policy.Statement,
+    { Effect: 'Deny', Action: '*', Resource: 'arn:*:ec2:*:*:security-group-rule/*' },
+  ]
+  await createRole((operation, input) => played.call('iam', operation, input), 'earlier', [
+    { ...policy, Statement },
+  ])
+  const { accessKeyId, secretAccessKey } = sessionOf(played.world, 'earlier')
+  Object.assign(played.world.userKey, { accessKeyId, secretAccessKey })
+  const { text } = await played.ok('up shop --servers 1 --agents 0 --tags team=shop --checks api')
+  expect(text).toContain('the rules of the security groups get no tags')
 })
 
 test('the sweep deletes a pull request’s stray role below the path, and none of the company’s', async () => {

@@ -1,10 +1,12 @@
 import type { Context } from '../../context/context.ts'
 import { awaitWithinTimeout, retryUntilVisible } from '../../context/retry-until-visible.ts'
+import { withRuleTags } from '../../context/with-rule-tags.ts'
+import { type GroupRule, isSameRule } from '../../decisions/network/group-rules.ts'
 import { names } from '../../decisions/state/names.ts'
 import type { Tags } from '../../decisions/state/tags.ts'
 import { enableDnsHostnames } from '../../platform/aws/closed-network.ts'
 import { createEndpoint, createGatewayEndpoint, findOwnEndpoints } from '../../platform/aws/endpoints.ts'
-import { authorizeHttpsFromNodes } from '../../platform/aws/ingress-rules.ts'
+import { authorizeRules } from '../../platform/aws/ingress-rules.ts'
 import { retry } from '../../platform/aws/retry.ts'
 import { ensureSecurityGroup } from '../../platform/aws/security-groups.ts'
 import { runForEach, runTogether } from '../../platform/nodes/run-together.ts'
@@ -53,7 +55,16 @@ async function ensureInterfaces(
   const name = names.endpointsSecurityGroup(spec.clusterName)
   const options = { name, description: `VPC endpoints of ${spec.clusterName}`, vpcId, tags }
   const group = await retryUntilVisible(context, name, () => ensureSecurityGroup(aws.ec2, options))
-  await retryUntilVisible(context, name, () => authorizeHttpsFromNodes(aws.ec2, group, nodesGroup))
+  const rule: GroupRule = {
+    protocol: 'tcp',
+    ports: [443, 443],
+    source: nodesGroup,
+    description: 'SSM agents of the nodes',
+  }
+  if (!group.rules.some((one) => isSameRule(one, rule)))
+    await retryUntilVisible(context, name, () =>
+      withRuleTags(context, tags, (own) => authorizeRules(aws.ec2, group.id, [rule], own)),
+    )
   const subnetsOf = (service: string) =>
     subnets.flatMap(({ id, zone }) => (zones[service]?.includes(zone) ? id : []))
   const common = { vpcId, securityGroupId: group.id, name, tags }

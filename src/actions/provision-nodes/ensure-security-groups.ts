@@ -1,5 +1,6 @@
 import type { ResolvedContext } from '../../context/context.ts'
 import { retryUntilVisible } from '../../context/retry-until-visible.ts'
+import { withRuleTags } from '../../context/with-rule-tags.ts'
 import {
   describePeople,
   desiredRules,
@@ -50,8 +51,8 @@ export async function ensureSecurityGroups(
     vpcRanges: network.cidrs,
   })
   const rules = await allOf([
-    ensureRules(context, nodes, desired.nodes, ranges),
-    balancer ? ensureRules(context, balancer, desired.balancer, ranges) : [],
+    ensureRules(context, nodes, { desired: desired.nodes, ranges, tags }),
+    balancer ? ensureRules(context, balancer, { desired: desired.balancer, ranges, tags }) : [],
   ])
   const people = describePeople(rules.flat())
   if (people.length) log.info(`open to people who have asked for runner: ${people.join(', ')}`, OUTCOME)
@@ -63,13 +64,14 @@ export async function ensureSecurityGroups(
 async function ensureRules(
   context: ResolvedContext,
   { id, rules: existing }: ExistingGroup,
-  desired: readonly GroupRule[],
-  ranges: ClientRanges,
+  { desired, ranges, tags }: { desired: readonly GroupRule[]; ranges: ClientRanges; tags: Tags },
 ): Promise<GroupRule[]> {
   const { aws, log } = context
   const { kept, revoke, authorize } = planGroup(context, { existing, desired, ranges })
   const open = (rules: readonly GroupRule[]) =>
-    retryUntilVisible(context, 'the security groups', () => authorizeRules(aws.ec2, id, rules))
+    retryUntilVisible(context, 'the security groups', () =>
+      withRuleTags(context, tags, (own) => authorizeRules(aws.ec2, id, rules, own)),
+    )
   const close = (rules: readonly GroupRule[]) => revokeRules(aws.ec2, id, rules)
   const [added, removed] = [without(authorize, revoke), without(revoke, authorize)]
   try {

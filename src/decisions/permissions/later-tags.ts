@@ -45,6 +45,7 @@ const retag = (resource: string, ...actions: string[]) =>
   on(resource, ['tags'], 'change the tags of a running cluster', actions, OF_THE_USER)
 
 export const userTagChanges: readonly Permission[] = [
+  ...anywhere(['tags'], 'find the rules of security groups', 'ec2:DescribeTags'),
   ...retag('ec2:*:*:*/*', 'ec2:CreateTags', 'ec2:DeleteTags'),
   ...retag(ANY_OF_ELB, `${elbv2}:AddTags`, `${elbv2}:RemoveTags`),
   ...retag(OWN_ROLE, 'iam:TagRole', 'iam:UntagRole'),

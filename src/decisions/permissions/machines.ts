@@ -65,7 +65,7 @@ export const machines: readonly Permission[] = [
     deploy,
     'tag resources at creation',
     ['ec2:CreateTags'],
-    tagsOnly('ec2', 'RunInstances', 'CreateSecurityGroup'),
+    tagsOnly('ec2', 'RunInstances', 'CreateSecurityGroup', 'AuthorizeSecurityGroupIngress'),
   ),
   ...on(
     ec2('instance'),

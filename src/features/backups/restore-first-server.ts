@@ -6,6 +6,7 @@ import { ownerTags } from '../../context/ownership.ts'
 import type { Phase } from '../../context/phase.ts'
 import { NotListedError, retryUntilVisible } from '../../context/retry-until-visible.ts'
 import { warnAboutSharedToken, writeTokens } from '../../context/token-secret.ts'
+import { withRuleTags } from '../../context/with-rule-tags.ts'
 import { names } from '../../decisions/state/names.ts'
 import type { ClusterNode } from '../../decisions/state/nodes.ts'
 import { parseS3Url, type S3Location } from '../../decisions/values/s3-url.ts'
@@ -87,14 +88,14 @@ async function reset(context: ResolvedContext, node: ClusterNode, sha256: string
 async function isolateCluster(context: Context): Promise<void> {
   const { aws, spec, log } = context
   const name = names.nodesSecurityGroup(spec.clusterName)
-  const { id } = await retryUntilVisible(context, name, async () => {
+  const { id, tags } = await retryUntilVisible(context, name, async () => {
     const group = (await findSecurityGroups(aws.ec2, { cluster: spec.clusterName })).find(
       (one) => one.name === name,
     )
     if (!group) throw new NotListedError()
     return group
   })
-  await limitEgress(aws.ec2, id, spec.vpcCidr)
+  await withRuleTags(context, tags, (own) => limitEgress(aws.ec2, id, spec.vpcCidr, own))
   await waitFor({
     ...context,
     what: 'the isolation',

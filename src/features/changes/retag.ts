@@ -5,7 +5,9 @@ import { type Kind, resourceIds } from '../../actions/teardown/kind.ts'
 import type { ResolvedContext } from '../../context/context.ts'
 import { userTags } from '../../decisions/state/user-tags.ts'
 import { tagHybridNode } from '../../platform/aws/hybrid-nodes.ts'
+import { tagResources, untagResources } from '../../platform/aws/leftovers.ts'
 import { untagInSsm } from '../../platform/aws/parameters.ts'
+import { findTaggedRules } from '../../platform/aws/rule-tags.ts'
 import { findListeners } from '../../platform/balancer/tagged-balancers.ts'
 import { allOf } from '../../runtime/all-of.ts'
 import { readApplied } from '../../settings/stored/applied-record.ts'
@@ -38,7 +40,7 @@ const ownMachines: Kind = {
   },
 }
 
-export async function retag({ aws, log, spec }: ResolvedContext, retagging: Retagging): Promise<void> {
+export async function retag({ aws, log, spec }: ResolvedContext, { removed }: Retagging): Promise<void> {
   const found = await findAll(aws, { cluster: spec.clusterName })
   const listeners = await findListeners(
     aws.elb,
@@ -47,9 +49,14 @@ export async function retag({ aws, log, spec }: ResolvedContext, retagging: Reta
   const all = [...found, { kind: balancers, resources: listeners }]
     .filter(({ resources }) => resources.length)
     .map(({ kind, resources }) => ({ kind: kind === hybridNodes ? ownMachines : kind, resources }))
+  const rules = await findTaggedRules(aws.ec2, spec.clusterName)
   // Remove first: for IAM, a key that has only changed its case is the same key.
-  if (retagging.removed.length)
-    await allOf(all.map(async ({ kind, resources }) => kind.untag?.(aws, resources, retagging.removed)))
-  if (spec.tags.length) await tagFound(aws, all, userTags(spec.tags))
+  if (removed.length)
+    await allOf([
+      untagResources(aws.ec2, rules, removed),
+      ...all.map(async ({ kind, resources }) => kind.untag?.(aws, resources, removed)),
+    ])
+  const tags = userTags(spec.tags)
+  if (spec.tags.length) await allOf([tagResources(aws.ec2, rules, tags), tagFound(aws, all, tags)])
   log.info('all resources have the new tags')
 }

@@ -4,7 +4,9 @@ import {
   ModifyVpcAttributeCommand,
   RevokeSecurityGroupEgressCommand,
 } from '@aws-sdk/client-ec2'
+import type { Tags } from '../../decisions/state/tags.ts'
 import { ignoreErrors } from './errors.ts'
+import { ruleTags } from './rule-tags.ts'
 import { fetchGroups } from './security-groups.ts'
 
 /** Endpoints with private DNS need DNS hostnames, which are off in a new VPC. */
@@ -13,11 +15,11 @@ export async function enableDnsHostnames(ec2: EC2Client, VpcId: string): Promise
 }
 
 /** Replaces the default outbound rule of a group by one for a range. */
-export async function limitEgress(ec2: EC2Client, GroupId: string, cidr: string): Promise<void> {
+export async function limitEgress(ec2: EC2Client, GroupId: string, cidr: string, tags?: Tags): Promise<void> {
   const to = (CidrIp: string) => ({ GroupId, IpPermissions: [{ IpProtocol: '-1', IpRanges: [{ CidrIp }] }] })
   await ignoreErrors(
     ['InvalidPermission.Duplicate'],
-    ec2.send(new AuthorizeSecurityGroupEgressCommand(to(cidr))),
+    ec2.send(new AuthorizeSecurityGroupEgressCommand({ ...to(cidr), TagSpecifications: ruleTags(tags) })),
   )
   await ignoreErrors(
     ['InvalidPermission.NotFound'],

@@ -5,20 +5,11 @@ import {
   type IpPermission,
   RevokeSecurityGroupIngressCommand,
 } from '@aws-sdk/client-ec2'
-import { type GroupRule, isGroupRule, isSameRule } from '../../decisions/network/group-rules.ts'
+import { type GroupRule, isGroupRule } from '../../decisions/network/group-rules.ts'
+import type { Tags } from '../../decisions/state/tags.ts'
 import { ignoreErrors } from './errors.ts'
-import { type ExistingGroup, fetchGroups } from './security-groups.ts'
-
-/** Allows HTTPS from the nodes to the VPC endpoints. */
-export async function authorizeHttpsFromNodes(
-  ec2: EC2Client,
-  group: ExistingGroup,
-  nodesGroup: string,
-): Promise<void> {
-  const description = 'SSM agents of the nodes'
-  const rule: GroupRule = { protocol: 'tcp', ports: [443, 443], source: nodesGroup, description }
-  if (!group.rules.some((one) => isSameRule(one, rule))) await authorizeRules(ec2, group.id, [rule])
-}
+import { ruleTags } from './rule-tags.ts'
+import { fetchGroups } from './security-groups.ts'
 
 /** Inbound rules by group id. Groups that no longer exist are left out. */
 export async function fetchIngressRules(
@@ -29,9 +20,16 @@ export async function fetchIngressRules(
   return new Map(groups.map(({ GroupId = '', IpPermissions = [] }) => [GroupId, IpPermissions]))
 }
 
-export const authorizeRules = (ec2: EC2Client, GroupId: string, rules: readonly GroupRule[]): Promise<void> =>
+export const authorizeRules = (
+  ec2: EC2Client,
+  GroupId: string,
+  rules: readonly GroupRule[],
+  tags?: Tags,
+): Promise<void> =>
   changeRules(rules, 'InvalidPermission.Duplicate', (IpPermissions) =>
-    ec2.send(new AuthorizeSecurityGroupIngressCommand({ GroupId, IpPermissions })),
+    ec2.send(
+      new AuthorizeSecurityGroupIngressCommand({ GroupId, IpPermissions, TagSpecifications: ruleTags(tags) }),
+    ),
   )
 
 export const revokeRules = (ec2: EC2Client, GroupId: string, rules: readonly GroupRule[]): Promise<void> =>

@@ -127,6 +127,7 @@ const NOT_FOUND = [
   'InvalidVolume.NotFound',
   'InvalidNetworkInterfaceID.NotFound',
   'InvalidGroup.NotFound',
+  'InvalidSecurityGroupRuleId.NotFound',
   'InvalidVpcID.NotFound',
   'InvalidSubnetID.NotFound',
   'InvalidInternetGatewayID.NotFound',

@@ -4,6 +4,7 @@ import type {
   CreateTagsRequest,
   DeregisterImageRequest,
   RunInstancesRequest,
+  TagSpecification,
 } from '@aws-sdk/client-ec2'
 import { snapshotOf } from '../../world/image.ts'
 import { defaultVpc } from '../../world/network.ts'
@@ -164,10 +165,16 @@ const ofGroup: Rule = (world, input: { GroupId?: string; GroupName?: string }) =
   return [existingResource(world, input.GroupId ?? named?.id ?? 'sg-')]
 }
 
-const ofGroupAndRules: Rule = (world, input) => [
-  ...ofGroup(world, input),
-  ...tagging(world, 'AuthorizeSecurityGroupIngress', input.TagSpecifications),
-]
+/** The permission on the new rules is checked only if the request has tags for them. */
+const ofGroupAndRules =
+  (action: string): Rule =>
+  (world, input: { GroupId?: string; TagSpecifications?: TagSpecification[] }) => [
+    ...ofGroup(world, input),
+    ...(input.TagSpecifications ?? []).map(({ Tags }) =>
+      newResource(world, 'security-group-rule', requestTags(Tags)),
+    ),
+    ...tagging(world, action, input.TagSpecifications),
+  ]
 
 const DESCRIBING =
   'DescribeIamInstanceProfileAssociations DescribeImages DescribeInstanceStatus DescribeInstanceTypeOfferings DescribeInstanceTypes DescribeInstances DescribeNetworkInterfaces DescribeSecurityGroups DescribeSnapshots DescribeTags DescribeVolumes'
@@ -198,8 +205,8 @@ export const ec2Rules: Rules = {
   DeleteSnapshot: (world, { SnapshotId: id = '' }) => [existingResource(world, id)],
   CreateSecurityGroup: createSecurityGroup,
   DeleteSecurityGroup: ofGroup,
-  AuthorizeSecurityGroupIngress: ofGroupAndRules,
-  AuthorizeSecurityGroupEgress: ofGroupAndRules,
+  AuthorizeSecurityGroupIngress: ofGroupAndRules('AuthorizeSecurityGroupIngress'),
+  AuthorizeSecurityGroupEgress: ofGroupAndRules('AuthorizeSecurityGroupEgress'),
   RevokeSecurityGroupIngress: ofGroup,
   RevokeSecurityGroupEgress: ofGroup,
   CreateTags: changeTags,

@@ -62,7 +62,7 @@ function checkGroupInput(world: World, vpcId: string, input: CreateSecurityGroup
 
 /** @throws AwsFault DependencyViolation while a network interface uses it, or a rule of another group refers to it */
 export function deleteSecurityGroup({ world }: Cloud, input: DeleteSecurityGroupRequest) {
-  const { id, vpcId, name } = findGroup(world, input)
+  const { id, vpcId, name, rules } = findGroup(world, input)
   if (id === world.network.vpcs.get(vpcId)?.defaultGroupId)
     throw new AwsFault(
       'CannotDelete',
@@ -74,6 +74,7 @@ export function deleteSecurityGroup({ world }: Cloud, input: DeleteSecurityGroup
   endDryRun(input)
   world.securityGroups.delete(id)
   world.tags.delete(id)
+  for (const rule of rules) world.tags.delete(rule.id)
   return { Return: true, GroupId: id }
 }
 
