@@ -126,7 +126,7 @@ test('cluster-in-git creates the cluster of its file, plans and applies a change
   await merge()
   write('agents: 2\ncluster-cidr: 10.50.0.0/16')
   const refused = await plan()
-  expect([refused.exitCode, refused.log]).toEqual([1, expect.stringContaining('could not be applied')])
+  expect([refused.exitCode, refused.log]).toEqual([1, expect.stringContaining('can’t get this change')])
   write('agents: 2')
   const planned = await plan()
   expect([planned.exitCode, planned.log]).toEqual([0, expect.stringContaining('staging-agent-2')])
