@@ -1,4 +1,3 @@
-import { readFileSync } from 'node:fs'
 import { expect, test } from '@jest/globals'
 import { policySchema } from '../../local-cloud/src/simulated-aws/world/policy.ts'
 import { ONE, running, start } from '../operations/running.ts'
@@ -73,20 +72,40 @@ test.each([
   expect([...world.tags.keys()].filter((id) => id.startsWith('sgr-'))).toEqual([])
 })
 
-test('a role that may not tag rules creates them without tags, and says so', async () => {
-  const played = await start()
-  const policy = JSON.parse(readFileSync('policies/deploy.json', 'utf8'))
-  const Statement = [
-    ...policy.Statement,
-    { Effect: 'Deny', Action: '*', Resource: 'arn:*:ec2:*:*:security-group-rule/*' },
-  ]
-  await createRole((operation, input) => played.call('iam', operation, input), 'earlier', [
-    { ...policy, Statement },
+test('the stack’s tags are also on what outlives a cluster, and on a copy', async () => {
+  const { ok, actAs, world } = await inCompany()
+  actAs(MAIN)
+  for (const line of [
+    `up shop ${ONE} --ttl 4h --checks api --backup-to s3://acme`,
+    'save shop --as saved',
+    'up copy --from saved --ttl 4h --checks api',
+    'bake-image',
+    'invite site --machines own --servers 1 --agents 0',
   ])
-  const { accessKeyId, secretAccessKey } = sessionOf(played.world, 'earlier')
-  Object.assign(played.world.userKey, { accessKeyId, secretAccessKey })
-  const { text } = await played.ok('up shop --servers 1 --agents 0 --tags team=shop --checks api')
-  expect(text).toContain('the rules of the security groups get no tags')
+    await ok(line)
+  const isOurs = (tags) => Object.keys(tags).some((key) => key.startsWith('rke2-action:'))
+  expect([...world.tags].filter(([, tags]) => isOurs(tags) && !tags['cost-center'])).toEqual([])
+  expect([...world.tags.keys()].filter((id) => id.startsWith('ami-')).length).toBeGreaterThan(1)
+})
+
+test('a role that may tag neither rules nor the key of backups creates them without tags, and says so', async () => {
+  const { call, ok, world } = await start()
+  const Statement = [
+    { Effect: 'Allow', Action: '*', Resource: '*' },
+    { Effect: 'Deny', Action: 'ec2:CreateTags', Resource: 'arn:*:ec2:*:*:security-group-rule/*' },
+    {
+      Effect: 'Deny',
+      Action: 'ssm:AddTagsToResource',
+      Resource: 'arn:*:ssm:*:*:parameter/rke2-action-backups/*',
+    },
+  ]
+  await createRole((operation, input) => call('iam', operation, input), 'earlier', [
+    { Version: '2012-10-17', Statement },
+  ])
+  const { accessKeyId, secretAccessKey } = sessionOf(world, 'earlier')
+  Object.assign(world.userKey, { accessKeyId, secretAccessKey })
+  const { text } = await ok(`up shop ${ONE} --tags team=shop --checks api --backup-to s3://acme`)
+  expect(text).toMatch(/tags are missing on the rules.*tags are missing on \/rke2-action-backups\/key/s)
 })
 
 test('the sweep deletes a pull request’s stray role below the path, and none of the company’s', async () => {

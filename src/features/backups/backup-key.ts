@@ -3,6 +3,7 @@ import { posix } from 'node:path'
 import type { Context, OpenedContext } from '../../context/context.ts'
 import { NotListedError, retryUntilVisible } from '../../context/retry-until-visible.ts'
 import { askServers } from '../../context/running-versions.ts'
+import { withOptionalTags } from '../../context/with-optional-tags.ts'
 import { BACKUP_KEY } from '../../decisions/state/names.ts'
 import { inheritTags, userTags } from '../../decisions/state/user-tags.ts'
 import { awsClients } from '../../platform/aws/clients.ts'
@@ -44,8 +45,10 @@ export const ensureKey = (context: Context): Promise<string> =>
     const kmsKey = spec.kmsKey ?? (await findKeyOfStack(context))
     // Without our own tags, no deletion of a cluster finds it.
     const tags = inheritTags(await findUserTags(aws, spec.clusterName), userTags(spec.tags))
-    if (!(await ensureSecret(aws.ssm, { name: BACKUP_KEY, value, description, tags, kmsKey })))
-      throw new NotListedError()
+    const isCreated = await withOptionalTags(context, { what: BACKUP_KEY, tags }, (own) =>
+      ensureSecret(aws.ssm, { name: BACKUP_KEY, value, description, tags: own, kmsKey }),
+    )
+    if (!isCreated) throw new NotListedError()
     log.notice(
       `created the parameter ${BACKUP_KEY}, which a restore needs. It is not deleted with the cluster. Keep a copy outside this account`,
     )

@@ -7,6 +7,7 @@ const KEY = `ssm:*:*:parameter${BACKUP_KEY}`
 
 export const backups: readonly Permission[] = [
   ...on(KEY, backup, 'read the key of backups', ['ssm:GetParameter']),
+  ...on(KEY, backup, 'create the key of backups with your tags', ['ssm:AddTagsToResource']),
   ...on(KEY, backup, 'create the key of backups, but never replace it', ['ssm:PutParameter'], {
     StringNotEquals: { 'ssm:Overwrite': 'true' },
   }),

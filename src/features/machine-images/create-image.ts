@@ -2,12 +2,12 @@ import { provisionNodes } from '../../actions/provision-nodes/provision-nodes.ts
 import { stopMachines } from '../../actions/provision-nodes/switch-machines.ts'
 import type { Context, ResolvedContext } from '../../context/context.ts'
 import { deleteUnneededImage, permitBaking } from '../../context/destroy.ts'
+import { ownership } from '../../context/ownership.ts'
 import { runPhases } from '../../context/phase.ts'
 import { resolveVersion } from '../../context/resolve-version.ts'
 import { awaitWithinTimeout } from '../../context/retry-until-visible.ts'
 import { timeFrom } from '../../decisions/state/expiry.ts'
 import { timeTag } from '../../decisions/state/tags.ts'
-import { userTags } from '../../decisions/state/user-tags.ts'
 import { installOn } from '../../phases/nodes/install-on.ts'
 import { findImage } from '../../platform/aws/find-image.ts'
 import { describeTypes } from '../../platform/aws/instance-types.ts'
@@ -84,7 +84,7 @@ async function createImageFromNewMachine(
       expiresAt: timeFrom(clock.now(), lifetime),
       run: run.id,
       repository: run.repository,
-      customTags: userTags(spec.tags),
+      customTags: (await ownership(context)).customTags,
     }),
   })
   return name

@@ -8,7 +8,6 @@ import { names } from '../../decisions/state/names.ts'
 import { allNodes, type ClusterNode, idsOf } from '../../decisions/state/nodes.ts'
 import { runRepository } from '../../decisions/state/owner.ts'
 import { type Tags, tagKeys, timeTag } from '../../decisions/state/tags.ts'
-import { userTags } from '../../decisions/state/user-tags.ts'
 import { asciiJson } from '../../decisions/values/ascii-json.ts'
 import { describeMissingCluster } from '../../phases/known-clusters.ts'
 import { retireManifests } from '../../phases/nodes/prepare-restart.ts'
@@ -130,7 +129,6 @@ async function beginSave(context: ResolvedContext, name: string): Promise<Begun>
 
 /** The tags of a save name no cluster, because a save outlives its original. */
 const saveTags = ({ spec }: Context, { id, savedAt, layout }: Begun, lifetime: number): Tags => ({
-  ...userTags(spec.tags),
   [tagKeys.saved]: id,
   [tagKeys.expiresAt]: timeTag(timeFrom(savedAt, lifetime)),
   [tagKeys.rke2Version]: layout.rke2Version,
@@ -138,11 +136,11 @@ const saveTags = ({ spec }: Context, { id, savedAt, layout }: Begun, lifetime: n
   [tagKeys.agents]: String(spec.agents),
 })
 
-/** A save belongs to the repository of its original, also if a guest makes it. */
+/** A save gets the user's tags of its original, and belongs to its repository, also if a guest makes it. */
 async function creatorTags(context: ResolvedContext): Promise<Tags> {
   const owner = await ownership(context)
   const { run, repository } = runRepository(owner) ? owner : { ...context.run, run: context.run.id }
-  return { [tagKeys.run]: run, [tagKeys.repository]: repository }
+  return { ...owner.customTags, [tagKeys.run]: run, [tagKeys.repository]: repository }
 }
 
 async function pauseCluster(context: ResolvedContext, { id, nodes, layout, tags }: Saving): Promise<void> {

@@ -15,7 +15,7 @@ export async function enableDnsHostnames(ec2: EC2Client, VpcId: string): Promise
 }
 
 /** Replaces the default outbound rule of a group by one for a range. */
-export async function limitEgress(ec2: EC2Client, GroupId: string, cidr: string, tags?: Tags): Promise<void> {
+export async function limitEgress(ec2: EC2Client, GroupId: string, cidr: string, tags: Tags): Promise<void> {
   const to = (CidrIp: string) => ({ GroupId, IpPermissions: [{ IpProtocol: '-1', IpRanges: [{ CidrIp }] }] })
   await ignoreErrors(
     ['InvalidPermission.Duplicate'],

@@ -24,7 +24,7 @@ export const authorizeRules = (
   ec2: EC2Client,
   GroupId: string,
   rules: readonly GroupRule[],
-  tags?: Tags,
+  tags: Tags,
 ): Promise<void> =>
   changeRules(rules, 'InvalidPermission.Duplicate', (IpPermissions) =>
     ec2.send(

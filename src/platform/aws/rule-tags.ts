@@ -6,8 +6,8 @@ import { tagList, toFilters } from './tag-list.ts'
 const TYPE = 'security-group-rule'
 
 /** TagSpecifications for new rules of a security group. */
-export const ruleTags = (tags: Tags | undefined): TagSpecification[] | undefined =>
-  tags && [{ ResourceType: TYPE, Tags: tagList(tags) }]
+export const ruleTags = (tags: Tags): TagSpecification[] | undefined =>
+  Object.keys(tags).length ? [{ ResourceType: TYPE, Tags: tagList(tags) }] : undefined
 
 /** The ids of the rules that have the tag of a cluster. */
 export async function findTaggedRules(client: EC2Client, cluster: string): Promise<string[]> {
