@@ -56,7 +56,13 @@ export class UserError extends Error {
 }
 
 /** The message of anything that was thrown, an Error or not. */
-export const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error))
+export function messageOf(error: unknown): string {
+  if (!(error instanceof Error)) return String(error)
+  // Failures that were thrown together have no message of their own.
+  if (error instanceof AggregateError && !error.message)
+    return [...new Set(error.errors.map(messageOf))].join('; ')
+  return error.message
+}
 
 /** What to do about an error, if it says so. */
 export const hintOf = (error: unknown): string | undefined =>
