@@ -17,7 +17,7 @@ export async function withOptionalTags<T>(
   } catch (error) {
     if (!Object.keys(tags).length || !isDenied(error)) throw error
     const created = await create({})
-    const instead = `your tags are missing on ${what}. Update the role, as CHANGELOG.md describes`
+    const instead = `your tags are missing on ${what}. The role needs the current policies/tags.json and backup.json`
     warnOfFallback(context, instead, describeFailedCall(error))
     return created
   }

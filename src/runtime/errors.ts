@@ -60,7 +60,7 @@ export function messageOf(error: unknown): string {
   if (!(error instanceof Error)) return String(error)
   // Failures that were thrown together have no message of their own.
   if (error instanceof AggregateError && !error.message)
-    return [...new Set(error.errors.map(messageOf))].join('; ')
+    return [...new Set(error.errors.map(messageOf))].join(', ')
   return error.message
 }
 

@@ -87,6 +87,6 @@ test('every error of the product has a code', () => {
 
 test('the message of several failures has each of theirs once', () => {
   const failures = ['etcd does not run', 'no space', 'no space'].map((text) => new Error(text))
-  expect(messageOf(new AggregateError(failures))).toBe('etcd does not run; no space')
+  expect(messageOf(new AggregateError(failures))).toBe('etcd does not run, no space')
   expect(messageOf(new AggregateError(failures, 'the trial failed'))).toBe('the trial failed')
 })

@@ -1,3 +1,4 @@
+import { tagKeys } from '../state/tags.ts'
 import {
   ANY_OF_ELB,
   anywhere,
@@ -16,6 +17,7 @@ import {
   type Permission,
   sweep,
   TARGET_GROUP,
+  tagsOnly,
 } from './permission.ts'
 
 const MARK_REASON = 'mark clusters without an expiry'
@@ -44,7 +46,22 @@ const OF_THE_USER: IamCondition = {
 const retag = (resource: string, ...actions: string[]) =>
   on(resource, ['tags'], 'change the tags of a running cluster', actions, OF_THE_USER)
 
+const RULE = ec2('security-group-rule')
+const NEW_RULES = ['AuthorizeSecurityGroupIngress', 'AuthorizeSecurityGroupEgress']
+const RULES_REASON = 'create the rules of security groups with your tags'
+
 export const userTagChanges: readonly Permission[] = [
+  // AWS checks this in addition to the permission on the rules' group.
+  ...on(
+    RULE,
+    ['tags'],
+    RULES_REASON,
+    NEW_RULES.map((action) => `ec2:${action}`),
+    {
+      Null: { [`aws:RequestTag/${tagKeys.cluster}`]: 'false' },
+    },
+  ),
+  ...on(RULE, ['tags'], RULES_REASON, ['ec2:CreateTags'], tagsOnly('ec2', ...NEW_RULES)),
   ...anywhere(['tags'], 'find the rules of security groups', 'ec2:DescribeTags'),
   ...retag('ec2:*:*:*/*', 'ec2:CreateTags', 'ec2:DeleteTags'),
   ...retag(ANY_OF_ELB, `${elbv2}:AddTags`, `${elbv2}:RemoveTags`),

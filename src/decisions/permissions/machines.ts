@@ -65,7 +65,7 @@ export const machines: readonly Permission[] = [
     deploy,
     'tag resources at creation',
     ['ec2:CreateTags'],
-    tagsOnly('ec2', 'RunInstances', 'CreateSecurityGroup', 'AuthorizeSecurityGroupIngress'),
+    tagsOnly('ec2', 'RunInstances', 'CreateSecurityGroup'),
   ),
   ...on(
     ec2('instance'),

@@ -29,8 +29,6 @@ export const groups: readonly Permission[] = [
     ['ec2:AuthorizeSecurityGroupIngress', 'ec2:RevokeSecurityGroupIngress'],
     OURS,
   ),
-  // AWS checks this in addition to the permission on the rules' group.
-  ...on(ec2('security-group-rule'), deploy, 'create rules with tags', ['ec2:AuthorizeSecurityGroupIngress']),
   ...on(
     ec2('security-group'),
     remove,

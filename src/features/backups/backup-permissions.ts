@@ -1,4 +1,4 @@
-import { ec2, OURS, on, type Permission, tagsOnly } from '../../decisions/permissions/permission.ts'
+import { ec2, OURS, on, type Permission } from '../../decisions/permissions/permission.ts'
 import { ANY_KEY, VIA_S3 } from '../../decisions/permissions/snapshot-policy.ts'
 import { BACKUP_KEY } from '../../decisions/state/names.ts'
 
@@ -21,15 +21,5 @@ export const backups: readonly Permission[] = [
     'block an isolated cluster’s outbound traffic',
     ['ec2:AuthorizeSecurityGroupEgress', 'ec2:RevokeSecurityGroupEgress'],
     OURS,
-  ),
-  ...on(ec2('security-group-rule'), backup, 'create that rule with tags', [
-    'ec2:AuthorizeSecurityGroupEgress',
-  ]),
-  ...on(
-    ec2('security-group-rule'),
-    backup,
-    'create that rule with tags',
-    ['ec2:CreateTags'],
-    tagsOnly('ec2', 'AuthorizeSecurityGroupEgress'),
   ),
 ]

@@ -1,11 +1,5 @@
 import { permissions } from '../../decisions/permissions/all-permissions.ts'
-import {
-  ec2,
-  LEASE,
-  OWN_ROLE,
-  type Permission,
-  type PolicyRole,
-} from '../../decisions/permissions/permission.ts'
+import { LEASE, OWN_ROLE, type Permission, type PolicyRole } from '../../decisions/permissions/permission.ts'
 import { statementsOf } from '../../decisions/permissions/role-policy.ts'
 import { isIam, type SimulatedRequest } from '../../decisions/permissions/simulated-request.ts'
 import { exampleContext, exampleResource, type RunPlace, requestTags } from './example-request.ts'
@@ -57,8 +51,6 @@ export const unboundedRoleRequest = (place: RunPlace): SimulatedRequest => ({
 
 function isNeeded({ action, resource }: Permission, { ownRole, endpoints = true }: PlannedRun): boolean {
   if (OPTIONAL_ACTIONS.some((pattern) => pattern.test(action))) return false
-  // Without this permission, rules are created without tags.
-  if (resource === ec2('security-group-rule')) return false
   if (OWN_MACHINE_ACTIONS.includes(action)) return false
   if (resource.startsWith('iam::') && !ownRole) return false
   return endpoints || !ENDPOINT_ACTION.test(action)

@@ -199,10 +199,10 @@ function resourcesOf(repository: Repository) {
 function format(value: unknown, indent = ''): string {
   const line = JSON.stringify(value)
   if (typeof value !== 'object' || value === null || 'Effect' in value || line.length < 500) return line
-  const inner = `${indent}\t`
+  const inner = Array.isArray(value) ? indent : `${indent}\t`
   const [open, close] = Array.isArray(value) ? '[]' : '{}'
   const items = Object.entries(value).map(
-    ([key, one]) => `${inner}${Array.isArray(value) ? '' : `${JSON.stringify(key)}: `}${format(one, inner)}`,
+    ([key, one]) => `${inner}${Array.isArray(value) ? '' : `${JSON.stringify(key)}:`}${format(one, inner)}`,
   )
   return `${open}\n${items.join(',\n')}\n${indent}${close}`
 }

@@ -80,7 +80,7 @@ function optInHint(message: string): string {
 export function explainError(error: unknown, operation: string): unknown {
   const explained = explainTlsError(error)
   if (explained instanceof UserError) return explained
-  const reason = reasonOf(error)
+  const reason = messageOf(error)
   const proxy = proxyIn(error)
   if (awsCode(error) === FOREIGN_ANSWER)
     return new UserError(reason, {
@@ -128,7 +128,3 @@ const NO_ROUTE = ['EHOSTUNREACH', 'ENETUNREACH', 'EAI_AGAIN']
 const isWithoutRoute = (error: unknown, reason: string) =>
   NO_ROUTE.includes(String((error as { code?: unknown }).code)) ||
   /did not establish a connection/.test(reason)
-
-/** If a host has several addresses, Node.js throws an error without a message, with one error per address inside. */
-const reasonOf = (error: unknown): string =>
-  messageOf(error) || ((error as AggregateError).errors ?? []).map(messageOf).join(', ')

@@ -1,0 +1,2 @@
+import { createRequire as __createRequire } from 'node:module'; const require = __createRequire(import.meta.url);
+import{la as a,ma as b,na as c}from"./chunk-XN2CLNOZ.js";import"./chunk-C366XMO4.js";import"./chunk-PF4F5TBA.js";import"./chunk-35RN6CJ5.js";import"./chunk-O2TTJDDR.js";import"./chunk-QBENJRGB.js";import"./chunk-K5H4BK2C.js";import"./chunk-JC3MB4EO.js";import"./chunk-XY7QUVLB.js";export{a as faultSchema,b as faultSettings,c as readFaultFlags};
