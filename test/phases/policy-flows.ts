@@ -16,6 +16,7 @@ import type { Context } from '../../src/context/context.ts'
 import { ownerTags } from '../../src/context/ownership.ts'
 import { runPhases } from '../../src/context/phase.ts'
 import { releaseLeases, withLease } from '../../src/context/with-lease.ts'
+import { withRuleTags } from '../../src/context/with-rule-tags.ts'
 import type { PolicyRole } from '../../src/decisions/permissions/permission.ts'
 import { NEVER } from '../../src/decisions/state/expiry.ts'
 import { tagKeys } from '../../src/decisions/state/tags.ts'
@@ -35,7 +36,9 @@ import { reportRunningCluster } from '../../src/operations/delete-with-job.ts'
 import { clusterPhases, runStart } from '../../src/operations/run-start.ts'
 import { ensureProtection } from '../../src/phases/lifetime/ensure-protection.ts'
 import { hold } from '../../src/phases/lifetime/hold.ts'
+import { limitEgress } from '../../src/platform/aws/closed-network.ts'
 import { ensureClusterBucket } from '../../src/platform/aws/cluster-bucket.ts'
+import { authorizeRules } from '../../src/platform/aws/ingress-rules.ts'
 import { terminateInstances } from '../../src/platform/aws/instances.ts'
 import { deleteObject, headObject } from '../../src/platform/aws/s3.ts'
 import { ssmRunner } from '../../src/platform/nodes/ssm-runner.ts'
@@ -311,7 +314,18 @@ async function restoreAndBackUp(cluster: Cluster): Promise<void> {
     timeout: 600,
   })
   await runStart(context, { action: 'provision-nodes', restore })
-  await configureBackups(cluster.contextOf({ 'backup-to': 's3://acme' }))
+  await configureBackups(cluster.contextOf({ 'backup-to': 's3://acme', tags: ['team=web'] }))
+}
+
+/** Other tags, then new rules in both directions, which get them. */
+async function changeTags({ nextRun, world }: Cluster): Promise<void> {
+  const context = await nextRun({ tags: ['owner=shop'] })
+  await retag(context, { removed: ['team'] })
+  const { id } = [...world.securityGroups.values()].find(({ name }) => name.endsWith('-nodes'))
+  const rule = { protocol: 'tcp', ports: [80, 80], source: '10.0.0.0/16', description: 'web' } as const
+  const tags = world.tags.get(id)
+  await withRuleTags(context, tags, (own) => authorizeRules(context.aws.ec2, id, [rule], own))
+  await withRuleTags(context, tags, (own) => limitEgress(context.aws.ec2, id, rule.source, own))
 }
 
 const KEY = 'arn:aws:kms:eu-west-1:123456789012:key/1234abcd'
@@ -364,7 +378,7 @@ export const flows: Readonly<Record<PolicyRole, Flow>> = {
   },
   tags: {
     before: async ({ nextRun }) => runPhases([provisionNodes], await nextRun({ tags: ['team=web'] })),
-    run: async ({ nextRun }) => retag(await nextRun({ tags: ['owner=shop'] }), { removed: ['team'] }),
+    run: changeTags,
   },
   bake: { before: async () => {}, run: bakeTwice },
   save: { before: async ({ nextRun }) => runPhases(clusterPhases, await nextRun(ON_DEMAND)), run: saveTwice },

@@ -43,7 +43,8 @@ const BENEATH: Partial<Readonly<Record<PolicyRole, readonly PolicyRole[]>>> = {
   images: ['deploy'],
   protect: ['deploy'],
   restrict: ['deploy'],
-  tags: ['deploy'],
+  // Only an isolated restore creates an outbound rule.
+  tags: ['deploy', 'backup'],
 }
 
 const withThoseBeneath = (role: PolicyRole): PolicyRole[] => [...(BENEATH[role] ?? []), role]
