@@ -157,10 +157,23 @@ jobs:
           victim: ${{ inputs.victim }}
           run: ${{ inputs.run }}
           run-env: ${{ secrets.run-env }}
+      # Three servers fit without this slow step. More nodes, or what a config or a command brings, may not.
       - name: Free disk space on the smaller runner of a private repository
-        if: inputs.cloud != 'simulated' && github.event.repository.private && runner.environment == 'github-hosted'
+        if: >-
+          inputs.cloud != 'simulated' && github.event.repository.private && runner.environment == 'github-hosted'
+          && (inputs.servers > 3 || inputs.agents > 0 || inputs.config != '' || inputs.run != '')
         continue-on-error: true
         run: sudo rm -rf /usr/local/lib/android /usr/share/dotnet
+      # The exact version isn't known yet, so this restores the newest entry. provision-nodes replaces it if it is outdated.
+      - name: Restore RKE2 from the cache
+        id: cache
+        if: inputs.cloud != 'simulated'
+        continue-on-error: true # without the cache, RKE2 is downloaded
+        uses: actions/cache/restore@55cc8345863c7cc4c66a329aec7e433d2d1c52a9 # v6.1.0
+        with:
+          path: ${{ runner.temp }}/cache/rke2-action/preinstalled/*.ext4
+          key: rke2-action-${{ runner.arch }}-${{ inputs.rke2-version }}-newest
+          restore-keys: rke2-action-${{ runner.arch }}-${{ inputs.rke2-version }}-
       - id: cloud
         if: inputs.cloud == 'simulated'
         uses: $/actions/local-cloud
@@ -182,6 +195,8 @@ jobs:
           channel-url: ${{ steps.cloud.outputs.channel-url }}
           artifact-url: ${{ steps.cloud.outputs.artifact-url }}
           teardown: ${{ inputs.cloud == 'simulated' && 'config' || '' }}
+        env:
+          XDG_CACHE_HOME: ${{ runner.temp }}/cache
       - name: bootstrap-first-server
         id: bootstrap-first-server
         uses: $/actions/bootstrap-first-server
@@ -253,6 +268,16 @@ jobs:
         with:
           archive: false # GitHub shows it in the browser, by the name of the file
           path: ${{ steps.verify-ha.outputs.html-path }}
+      # This comes last, because it would take the cores from the cluster.
+      - name: Save RKE2 in the cache
+        if: >-
+          !cancelled() && steps.cache.outcome == 'success' && steps.provision-nodes.outcome == 'success'
+          && !endsWith(steps.cache.outputs.cache-matched-key, steps.provision-nodes.outputs.rke2-version)
+        continue-on-error: true # a full cache says nothing about the cluster
+        uses: actions/cache/save@55cc8345863c7cc4c66a329aec7e433d2d1c52a9 # v6.1.0
+        with:
+          path: ${{ runner.temp }}/cache/rke2-action/preinstalled/*.ext4
+          key: rke2-action-${{ runner.arch }}-${{ inputs.rke2-version }}-${{ steps.provision-nodes.outputs.rke2-version }}
       # The machines would end with the job anyway; that teardown leaves nothing is part of what is proven.
       # A real cluster is left to the post step of provision-nodes, which first explains a failure.
       - id: teardown

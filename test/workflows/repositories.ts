@@ -9,11 +9,11 @@ export const OURS = 'org/rke2-action'
 export const OURS_REF = 'v1'
 
 /** Third-party actions with our replacements, as they can't be downloaded from GitHub. */
-const STAND_INS = ['aws-actions/configure-aws-credentials', 'actions/upload-artifact']
+const STAND_INS = ['aws-actions/configure-aws-credentials', 'actions/upload-artifact', 'actions/cache']
 
 const QUEUE = /^ +queue: max.*\n/m
 
-const REF = /uses: (?<repository>[\w-]+\/[\w-]+)@(?<ref>[0-9a-f]{40})/g
+const REF = /uses: (?<repository>[\w-]+\/[\w-]+)[\w/-]*@(?<ref>[0-9a-f]{40})/g
 
 /**
  * What GitHub hands a job that uses this repository: an archive without what `export-ignore` leaves out, as the working tree

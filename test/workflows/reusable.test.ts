@@ -71,9 +71,10 @@ test.each(['check-inputs', 'provision-nodes'])('a call that %s refuses deletes n
   expect([actions.includes('teardown'), exitCode]).toEqual([false, 1])
 })
 
+const localCall = () => callOf('cluster-local', 'mine').replace(/ +(role-to-assume|aws-region):.*\n/g, '')
+
 const callLocal = (more: string, ...fail: string[]) => {
-  const text = callOf('cluster-local', 'mine').replace(/ +(role-to-assume|aws-region):.*\n/g, '')
-  writeWorkflow(stubbed.caller, 'call-cluster-local', `${text}      ${more}\n`)
+  writeWorkflow(stubbed.caller, 'call-cluster-local', `${localCall()}      ${more}\n`)
   return call('cluster-local', ...fail)
 }
 
@@ -81,6 +82,24 @@ test('cluster-local without a cloud runs a real RKE2', async () => {
   const { actions, calls } = await callLocal('')
   expect(actions).toEqual(SIX)
   expect(calls[0].inputs.cloud).toBe('local')
+})
+
+const KEY = `rke2-action-${process.arch.toUpperCase()}--`
+
+test.each([
+  ['an empty cache', '', [`notice: cached ${KEY}v1.37.4+rke2r1`]],
+  ['an older patch', `${KEY}v1.37.3+rke2r1`, [`notice: cached ${KEY}v1.37.4+rke2r1`]],
+  ['the same release', `${KEY}v1.37.4+rke2r1`, []],
+])('with %s, cluster-local saves only what is new', async (_, cached, saved) => {
+  writeWorkflow(stubbed.caller, 'cached', localCall())
+  const { annotations, exitCode } = await stubbed.run({
+    workflow: 'cached',
+    event: 'workflow_dispatch',
+    env: { STAND_IN_CACHED: cached },
+    outputs: { 'provision-nodes': { 'rke2-version': 'v1.37.4+rke2r1' } },
+  })
+  const found = annotations.filter((line) => line.includes('cached'))
+  expect([exitCode, found]).toEqual([0, saved])
 })
 
 test('cluster-local simulates on request', async () => {

@@ -1,13 +1,4 @@
-import {
-  existsSync,
-  readdirSync,
-  rmSync,
-  statfsSync,
-  statSync,
-  truncateSync,
-  utimesSync,
-  writeFileSync,
-} from 'node:fs'
+import { existsSync, readdirSync, rmSync, statfsSync, truncateSync, writeFileSync } from 'node:fs'
 import { open } from 'node:fs/promises'
 import { basename, join } from 'node:path'
 import { allOf } from '../../../../src/runtime/all-of.ts'
@@ -25,8 +16,6 @@ import { measureImages, readImages } from './release-images.ts'
 
 /** Ends the name of a disk in the cache. Count up when its layout changes. */
 const SUFFIX = '.2.ext4'
-/** A disk takes several GB, and `stable` moves every month. */
-const KEPT_DISKS = 2
 /** With less free space, nothing is extracted before the release's size has been checked. */
 const AMPLE_BYTES = 8e9
 /** RKE2's program, and the tables of ext4. */
@@ -81,10 +70,7 @@ export function prepareRelease(log: (line: string) => void, { isKept = true } = 
       const { version, directory, rke2, cilium } = release
       if (rke2 !== 'real' || cilium !== 'real') return discard()
       const cached = await findDisk(cache, release)
-      if (cached) {
-        markUsed(cached.file)
-        return discard().then(() => cached)
-      }
+      if (cached) return discard().then(() => cached)
       const bytes = await measureRelease(release)
       const file = join(cache, `${await prefixOfDisk(release)}${bytes}${SUFFIX}`)
       deleteOldDisks(cache)
@@ -136,14 +122,10 @@ function createDiskFile(file: string, images: readonly string[]): number {
 
 const remove = (path: string) => rmSync(path, { recursive: true, force: true, maxRetries: 3 })
 
-/** Only the owner may set a file's time, and a run with sudo may have created this one. */
-function markUsed(file: string): void {
-  if (statSync(file).uid === process.getuid?.()) utimesSync(file, new Date(), new Date())
-}
-
-/** Makes room for one more. A cloud that has mounted a deleted disk keeps it until it ends. */
+/**
+ * Only one disk is kept: it takes several GB, and a job that has restored an outdated one needs the room.
+ * A cloud that has mounted a deleted disk keeps it until it ends.
+ */
 function deleteOldDisks(cache: string): void {
-  const usedAt = (file: string) => statSync(file, { throwIfNoEntry: false })?.mtimeMs ?? 0
-  const disks = readdirSync(cache).flatMap((name) => (name.endsWith('.ext4') ? join(cache, name) : []))
-  for (const file of disks.sort((a, b) => usedAt(b) - usedAt(a)).slice(KEPT_DISKS - 1)) remove(file)
+  for (const name of readdirSync(cache)) if (name.endsWith('.ext4')) remove(join(cache, name))
 }

@@ -9,7 +9,6 @@ import {
   renameSync,
   rmSync,
   statSync,
-  utimesSync,
   writeFileSync,
 } from 'node:fs'
 import { open } from 'node:fs/promises'
@@ -82,18 +81,11 @@ test('a disk is little larger than its content, because a cache restores all of 
   expect(statSync(parts.file).size).toBeLessThan(310e6)
 })
 
-test('a new disk replaces all but the last one used, and what a killed start has left', async () => {
+test('a new disk replaces the others, and what a killed start has left', async () => {
   mkdirSync(inCache('rke2-local-cloud-1-999999999999'), { recursive: true })
-  for (const [time, name] of ['notes', 'old.1.ext4', 'last.1.ext4'].entries()) {
-    writeFileSync(inCache(name), '')
-    utimesSync(inCache(name), time, time)
-  }
+  for (const name of ['notes', 'old.1.ext4', 'last.1.ext4']) writeFileSync(inCache(name), '')
   await finish()
-  expect(readdirSync(inCache())).toEqual([
-    'last.1.ext4',
-    'notes',
-    expect.stringContaining(`-${process.pid}-`),
-  ])
+  expect(readdirSync(inCache())).toEqual(['notes', expect.stringContaining(`-${process.pid}-`)])
 })
 
 test('if an archive can’t be extracted, nodes install the release themselves, and nothing stays', async () => {
