@@ -7,6 +7,7 @@ import type { HostResources } from './cgroups.ts'
 import { hasResolverInVpc } from './resolver-in-vpc.ts'
 import { runCommand } from './run-command.ts'
 import bootScript from './scripts/boot.sh'
+import clangScript from './scripts/clang.sh'
 import initScript from './scripts/init.sh'
 import joinCgroupsScript from './scripts/join-cgroups.sh'
 import modprobeScript from './scripts/modprobe.sh'
@@ -65,7 +66,7 @@ const SHIMS_IN_SBIN = ['shutdown', 'poweroff', 'reboot', 'halt']
 /** Writes the files that all machines share, and sets up the cloud's network namespace as the VPC's router. */
 export async function prepareStore(store: Store, programs: Programs, settings: object): Promise<void> {
   const path = (...parts: string[]) => join(store.path, ...parts)
-  for (const directory of ['programs', 'usr/bin', 'usr/lib/systemd/system', 'etc', 'machines'])
+  for (const directory of ['programs/compiler-cache', 'usr/bin', 'usr/lib/systemd/system', 'etc', 'machines'])
     await mkdir(path(directory), { recursive: true })
   await writeFile(path('boot.sh'), bootScript)
   await writeFile(path('translate-addresses.sh'), translateScript)
@@ -77,6 +78,7 @@ export async function prepareStore(store: Store, programs: Programs, settings: o
   await writeScript(path('programs/run-user-data.sh'), userDataScript)
   await writeScript(path('programs/shim.sh'), shimScript)
   await writeScript(path('programs/runc.sh'), runcScript)
+  await writeScript(path('programs/compiler-cache/clang'), clangScript)
   await installSkipWaits(path('programs/skip-waits'))
   await installAgent(store.path, programs.agent)
   await writeFile(path('usr/lib/systemd/system/cloud-final.service'), userDataUnit)

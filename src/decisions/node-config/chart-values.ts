@@ -34,6 +34,16 @@ const IN_SANDBOXES = {
     apiRateLimit: JSON.stringify({
       'endpoint-create': 'rate-limit:10/s,rate-burst:20,parallel-requests:20,auto-adjust:false',
     }),
+    // The local cloud's clang.sh spares the agent half of its compiling. In Cilium's image this directory is first on the PATH.
+    extraHostPathMounts: [
+      {
+        name: 'compiler-cache',
+        hostPath: '/opt/local-cloud/compiler-cache',
+        hostPathType: 'DirectoryOrCreate',
+        mountPath: '/usr/local/sbin',
+        readOnly: true,
+      },
+    ],
     operator: request('25m'),
     hubble: { relay: { ...VALUES['rke2-cilium'].hubble.relay, ...request('10m') } },
   },
