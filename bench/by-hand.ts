@@ -9,10 +9,10 @@ import type { LocalRunner } from '../test/e2e/local-runner.ts'
 import script from './by-hand.sh'
 
 const PORT = 8100
-const ONE_NODE = { servers: 1, agents: 0, hubble: true, wireguard: false, ciliumValues: {} }
+const CILIUM = { agents: 0, hubble: true, wireguard: false, ciliumValues: {} }
 
-/** Starts one sandbox of a local cloud that shares no installation. A runner exists already, so that is no part of the time by hand. */
-export async function prepareByHand(runner: LocalRunner, releases: string) {
+/** Starts the sandboxes of a local cloud that shares no installation. Machines exist already, so that is no part of the time by hand. */
+export async function prepareByHand(runner: LocalRunner, releases: string, servers: number) {
   const flags = startFlags({ rke2: releases, port: PORT, state: DISK_BASE, internet: true })
   const start = [process.execPath, join(dist, 'local-cloud/index.js'), 'start', ...flags].map(quote).join(' ')
   const curl = `curl -sS --fail-with-body --noproxy '*' http://127.0.0.1:${PORT}/_local-cloud`
@@ -20,22 +20,28 @@ export async function prepareByHand(runner: LocalRunner, releases: string) {
   const pid = await runner.run(`${start} </dev/null >/dev/null 2>&1 & echo $!`)
   const stop = () => runner.run(`kill ${pid}; timeout 90 tail --pid ${pid} -f /dev/null`)
 
-  /** It ends with the step's own last wait, so that both have the same finishing line. */
+  const addresses: string[] = []
+
+  /** Servers start one after the other, as RKE2's manual says. It ends with the step's own last wait, so that both have the same finishing line. */
   async function install(): Promise<void> {
     const release = `http://mirror.local-cloud.internal/rke2/${encodeURIComponent(runner.versions[0] ?? '')}`
-    const variables = `RELEASE=${quote(release)} CILIUM=${quote(helmChartConfig(ciliumValues(ONE_NODE)))}`
-    const { code, output } = JSON.parse(
-      await ask({ machine: 1, script: `${variables} bash -c ${quote(script)}` }),
-    )
-    if (code) throw new Error(`the installation by hand failed:\n${output}`)
-    const wait = commandLine(awaitSystem({ scope: 'all', withinSeconds: 240, explains: true }))
+    const cilium = helmChartConfig(ciliumValues({ ...CILIUM, servers }), 'retry')
+    for (const at of addresses.keys()) {
+      const variables = `RELEASE=${quote(release)} CILIUM=${quote(cilium)} SERVER=${at ? addresses[0] : ''}`
+      const { code, output } = JSON.parse(
+        await ask({ machine: at + 1, script: `${variables} bash -c ${quote(script)}` }),
+      )
+      if (code) throw new Error(`the installation by hand failed:\n${output}`)
+    }
+    const wait = commandLine(awaitSystem({ scope: 'all', withinSeconds: 240 }))
     const end = JSON.parse(await ask({ machine: 1, script: wait }))
     if (!end.output.includes('"missing":[]')) throw new Error(`kube-system is not ready:\n${end.output}`)
   }
 
   try {
     await runner.run(`${curl}/machines --retry 120 --retry-delay 1 --retry-connrefused`)
-    await ask({ machine: 1 })
+    for (let machine = 1; machine <= servers; machine++)
+      addresses.push(JSON.parse(await ask({ machine })).address)
     return { install, stop }
   } catch (error) {
     await stop()

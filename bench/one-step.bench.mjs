@@ -6,17 +6,18 @@ import { median } from './print.mjs'
 export const title =
   'the start and the recovery of a real RKE2 with cloud: local, beside another commit and an installation by hand'
 
-/** The most that each may take of the time of 492a2bda, and that one server may take of RKE2's time by hand. */
-const GOALS = { empty: 0.72, filled: 0.72, three: 0.75, six: 0.75, recover: 0.5, 'by-hand': 0.35 }
+/** The cases by hand: their number of servers, and the case to compare them with. */
+const BY_HAND = { 'by-hand': { servers: 1, of: 'empty' }, 'by-hand-three': { servers: 3, of: 'three' } }
 
 /**
  * `--rke2 DIR` with a directory for each release, of which the oldest is used. `--images FILE` is loaded by each step. `--runs N`, default 1.
- * `--only` chooses from `empty` and `filled` (one server and its cache), `three` (servers, and their recovery), `six` (the same by the six
- * actions) and `by-hand` (which needs `empty`). `--baseline COMMIT` runs that one in turn with this checkout. `--log` prints the steps' logs.
+ * `--only` chooses from `empty` and `filled` (one server and its cache), `three` (servers), `recover` (from the loss of two), `check` (the six
+ * actions as pr-status-check.yml runs them), `by-hand` and `by-hand-three`. `--baseline COMMIT` runs that one in turn with this checkout.
+ * `--log` prints the steps' logs.
  */
 export async function measure(args) {
   const { CASES, openBench } = await loadTypeScript('bench/one-step.ts')
-  const all = [...Object.keys(CASES), 'by-hand']
+  const all = Object.keys({ ...CASES, ...BY_HAND })
   const { values } = parseArgs({
     args,
     options: {
@@ -52,32 +53,30 @@ async function runInTurn(bench, chosen, sides, rounds) {
   }
   if (chosen.includes('filled'))
     for (const side of sides) record('restore-cache', side, await bench.fillCache(side))
-  for (let round = 0; round < rounds; round++) {
-    for (const name of chosen.filter((each) => each !== 'by-hand'))
-      for (const side of sides) {
-        const { recovery, ...start } = await bench.start(name, side)
-        record(name, side, start)
-        if (recovery) record('recover', side, recovery)
-      }
-    if (chosen.includes('by-hand')) record('by-hand', 'before', await bench.startByHand())
-  }
+  for (let round = 0; round < rounds; round++)
+    for (const name of chosen)
+      if (name in BY_HAND) record(name, 'now', await bench.startByHand(BY_HAND[name].servers))
+      else for (const side of sides) record(name, side, await bench.start(name, side))
   return runs
 }
 
 function figuresOf(runs) {
   const read = (name, side, field) =>
     runs.filter((run) => run.name === name && run.side === side && field in run).map((run) => run[field])
-  const figures = [...Object.keys(GOALS), 'restore-cache'].flatMap((name) => {
-    const before = read(name, 'before', 'seconds')
-    const now = read(name === 'by-hand' ? 'empty' : name, 'now', 'seconds')
-    const ratio = before.length && now.length ? [median(now) / median(before)] : []
+  const ratio = (some, others) => (some.length && others.length ? [median(some) / median(others)] : [])
+  const figures = [...new Set(runs.map(({ name }) => name))].flatMap((name) => {
+    const [now, before] = [read(name, 'now', 'seconds'), read(name, 'before', 'seconds')]
+    const ours = BY_HAND[name]?.of
     return [
-      { name, unit: 's', values: read(name, 'now', 'seconds') },
+      { name, unit: 's', values: now },
       { name, unit: 'processor s', values: read(name, 'now', 'processorSeconds') },
       { name, unit: 'GB of disk', values: read(name, 'now', 'gigabytes') },
+      { name, unit: 'restarts', values: read(name, 'now', 'restarts'), target: 0 },
       { name: `${name}: baseline`, unit: 's', values: before },
       { name: `${name}: baseline`, unit: 'processor s', values: read(name, 'before', 'processorSeconds') },
-      { name: `${name}: medians, to that`, unit: 'times', values: ratio, target: GOALS[name] },
+      { name: `${name}: baseline`, unit: 'restarts', values: read(name, 'before', 'restarts') },
+      { name: `${name} ÷ baseline`, unit: 'times', values: ratio(now, before) },
+      { name: `${ours} ÷ ${name}`, unit: 'times', values: ratio(read(ours, 'now', 'seconds'), now) },
     ]
   })
   return figures.filter(({ values }) => values.length)

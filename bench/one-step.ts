@@ -11,21 +11,22 @@ import { SIX } from '../test/simulator/process/run-job.ts'
 import { prepareByHand } from './by-hand.ts'
 import { actIn, CLUSTER } from './life/act.ts'
 
-/** Traefik is RKE2's default since v1.36. */
-const ONE_SERVER = { 'rke2-config': 'ingress-controller: traefik' }
-/** More would overload two cores. Without a short ttl, a machine that shuts down keeps its disk, and isn't lost. */
-const THREE_SERVERS = { servers: 3, ttl: '4h', hubble: false, 'rke2-config': 'ingress-controller: none' }
+/** Without a short ttl, a machine that shuts down keeps its disk, and isn't lost. */
+const THREE_SERVERS = { servers: 3, ttl: '4h' }
 
 export const CASES = {
-  empty: { config: ONE_SERVER, actions: ['cluster'] },
-  filled: { config: ONE_SERVER, actions: ['cluster'], keepsCache: true },
-  three: { config: THREE_SERVERS, actions: ['cluster'], recovers: true },
-  six: { config: THREE_SERVERS, actions: SIX },
+  empty: { config: {}, actions: ['cluster'] },
+  filled: { config: {}, actions: ['cluster'], keepsCache: true },
+  three: { config: THREE_SERVERS, actions: ['cluster'] },
+  recover: { config: THREE_SERVERS, actions: ['cluster'], recovers: true },
+  check: { config: { servers: 3 }, actions: SIX },
 }
 type Case = keyof typeof CASES
 
-/** What the manual of each side says to cache. */
-const CACHED = { now: 'rke2-action/preinstalled', before: 'rke2-action/releases' }
+/** What the manual says to cache. */
+const CACHED = 'rke2-action/preinstalled'
+/** As in cluster-local.yml, which pr-status-check.yml calls. */
+const INPUTS_OF: Record<string, object> = { 'verify-ha': { profile: 'standard' } }
 
 export interface Timing {
   seconds: number
@@ -35,7 +36,8 @@ export interface Timing {
 
 export interface Start extends Timing {
   gigabytes: number
-  recovery?: Timing
+  /** How often containers have restarted. */
+  restarts: number
 }
 
 interface Options {
@@ -66,7 +68,8 @@ export async function openBench({ releases, baseline, images, showsLog }: Option
       const free = freeBytes()
       const timing = await time(() => runSteps(job, actions, { ...inputs, ...release }, showsLog))
       const gigabytes = (free - freeBytes()) / 1e9
-      return { ...timing, gigabytes, ...('recovers' in chosen && { recovery: await recover(job, showsLog) }) }
+      const start = { ...timing, gigabytes, restarts: await countRestarts(job) }
+      return 'recovers' in chosen ? { ...start, ...(await recover(job, showsLog)) } : start
     } finally {
       await job.post('success')
       await job.end()
@@ -89,13 +92,13 @@ export async function openBench({ releases, baseline, images, showsLog }: Option
         '-C',
         cache,
         '--remove-files',
-        CACHED[side],
+        CACHED,
       ])
       const restored = await time(async () => void execFileSync('tar', ['-xf', archive, '-C', cache]))
       return { ...restored, gigabytes: statSync(archive).size / 1e9 }
     },
-    async startByHand(): Promise<Timing> {
-      const { install, stop } = await prepareByHand(runner, releases)
+    async startByHand(servers: number): Promise<Timing> {
+      const { install, stop } = await prepareByHand(runner, releases, servers)
       return time(install).finally(() => stop().then(() => waitForDisks(runner)))
     },
     close() {
@@ -107,11 +110,26 @@ export async function openBench({ releases, baseline, images, showsLog }: Option
 
 /** Only the first action gets settings. */
 async function runSteps(job: Job, actions: string[], inputs: Record<string, string>, showsLog: boolean) {
+  const started = performance.now()
+  if (showsLog) job.onLine = (line) => console.error(((performance.now() - started) / 1000).toFixed(1), line)
   for (const [at, action] of actions.entries()) {
-    const step = await job.uses(action, at ? { 'cluster-name': CLUSTER } : inputs)
+    const step = await job.uses(action, at ? { 'cluster-name': CLUSTER, ...INPUTS_OF[action] } : inputs)
     if (step.exitCode || /is not ready (after|and)/.test(step.log)) throw new Error(step.log)
-    if (showsLog) console.error(step.log)
   }
+}
+
+/** Prints the pods whose containers have restarted. @returns the number of restarts */
+async function countRestarts(job: Job): Promise<number> {
+  const counts = "{.status['initContainerStatuses','containerStatuses'][*].restartCount}"
+  const template = `{range .items[*]}{.metadata.name} ${counts}{"\\n"}{end}`
+  const pods = await actIn(job).kubectl('get', 'pods', '--all-namespaces', `--output=jsonpath=${template}`)
+  let total = 0
+  for (const [name, ...numbers] of pods.split('\n').map((line) => line.split(' '))) {
+    const restarts = numbers.reduce((sum, number) => sum + Number(number), 0)
+    if (restarts) console.error(`restarts of ${name}: ${restarts}`)
+    total += restarts
+  }
+  return total
 }
 
 /** Nobody starts a recovery before etcd itself has noticed the loss. */
