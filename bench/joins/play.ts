@@ -46,7 +46,9 @@ export async function openCluster(
     await job.end()
     runner.stop()
   }
-  const config = JSON.stringify({ ...size, hubble: false, 'rke2-config': 'ingress-controller: none' })
+  // Without a short ttl, an agent that shuts down keeps its disk, and the next case would find it joined.
+  const settings = { ttl: '4h', hubble: false, 'rke2-config': 'ingress-controller: none' }
+  const config = JSON.stringify({ ...size, ...settings })
   const release = { 'rke2-version': runner.versions.at(-1) ?? '', 'artifact-url': runner.mirror }
   const provision = () => act.uses('provision-nodes', { cloud: 'local', config, ...release })
   try {
