@@ -157,11 +157,8 @@ jobs:
           victim: ${{ inputs.victim }}
           run: ${{ inputs.run }}
           run-env: ${{ secrets.run-env }}
-      # Three servers fit without this slow step. More nodes, or what a config or a command brings, may not.
       - name: Free disk space on the smaller runner of a private repository
-        if: >-
-          inputs.cloud != 'simulated' && github.event.repository.private && runner.environment == 'github-hosted'
-          && (inputs.servers > 3 || inputs.agents > 0 || inputs.config != '' || inputs.run != '')
+        if: inputs.cloud != 'simulated' && github.event.repository.private && runner.environment == 'github-hosted'
         continue-on-error: true
         run: sudo rm -rf /usr/local/lib/android /usr/share/dotnet
       # The exact version isn't known yet, so this restores the newest entry. provision-nodes replaces it if it is outdated.
