@@ -161,10 +161,14 @@ jobs:
         if: inputs.cloud != 'simulated' && github.event.repository.private && runner.environment == 'github-hosted'
         continue-on-error: true
         run: sudo rm -rf /usr/local/lib/android /usr/share/dotnet
+      # A runner that sets XDG_CACHE_HOME keeps RKE2 there, and needs no cache from GitHub.
+      - name: Look for the runner's own cache
+        id: own-cache
+        run: echo "path=${XDG_CACHE_HOME-}" >>"$GITHUB_OUTPUT"
       # The exact version isn't known yet, so this restores the newest entry. provision-nodes replaces it if it is outdated.
       - name: Restore RKE2 from the cache
         id: cache
-        if: inputs.cloud != 'simulated'
+        if: inputs.cloud != 'simulated' && steps.own-cache.outputs.path == ''
         continue-on-error: true # without the cache, RKE2 is downloaded
         uses: actions/cache/restore@55cc8345863c7cc4c66a329aec7e433d2d1c52a9 # v6.1.0
         with:
@@ -193,7 +197,7 @@ jobs:
           artifact-url: ${{ steps.cloud.outputs.artifact-url }}
           teardown: ${{ inputs.cloud == 'simulated' && 'config' || '' }}
         env:
-          XDG_CACHE_HOME: ${{ runner.temp }}/cache
+          XDG_CACHE_HOME: ${{ steps.own-cache.outputs.path || format('{0}/cache', runner.temp) }}
       - name: bootstrap-first-server
         id: bootstrap-first-server
         uses: $/actions/bootstrap-first-server

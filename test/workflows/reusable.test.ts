@@ -87,15 +87,16 @@ test('cluster-local without a cloud runs a real RKE2', async () => {
 const KEY = `rke2-action-${process.arch.toUpperCase()}--`
 
 test.each([
-  ['an empty cache', '', [`notice: cached ${KEY}v1.37.4+rke2r1`]],
-  ['an older patch', `${KEY}v1.37.3+rke2r1`, [`notice: cached ${KEY}v1.37.4+rke2r1`]],
-  ['the same release', `${KEY}v1.37.4+rke2r1`, []],
-])('with %s, cluster-local saves only what is new', async (_, cached, saved) => {
+  ['an empty cache', {}, [`notice: cached ${KEY}v1.37.4+rke2r1`]],
+  ['an older patch', { STAND_IN_CACHED: `${KEY}v1.37.3+rke2r1` }, [`notice: cached ${KEY}v1.37.4+rke2r1`]],
+  ['the same release', { STAND_IN_CACHED: `${KEY}v1.37.4+rke2r1` }, []],
+  ['a cache on the runner', { XDG_CACHE_HOME: '/var/cache/runner' }, []],
+])('with %s, cluster-local saves only what is new', async (_, env, saved) => {
   writeWorkflow(stubbed.caller, 'cached', localCall())
   const { annotations, exitCode } = await stubbed.run({
     workflow: 'cached',
     event: 'workflow_dispatch',
-    env: { STAND_IN_CACHED: cached },
+    env: { XDG_CACHE_HOME: '', ...env },
     outputs: { 'provision-nodes': { 'rke2-version': 'v1.37.4+rke2r1' } },
   })
   const found = annotations.filter((line) => line.includes('cached'))
