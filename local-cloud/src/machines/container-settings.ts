@@ -62,6 +62,12 @@ export function containerSettings(
 ): Record<string, string> {
   const isV1 = cgroups.some(({ mount }) => mount !== '')
   return {
+    // Since 2.3, containerd asks every shim for its container's usage each second (containerd, internal/cri/server/stats_collector.go).
+    // metrics-server doesn't use those samples. Older releases ignore the key.
+    [`${AGENT}/containerd/config-v3.toml.d/80-stats.toml`]: `version = 3
+[plugins.'io.containerd.cri.v1.runtime']
+  stats_collect_period = "30s"
+`,
     // Since v1.35 the kubelet refuses to run on cgroup v1 by default.
     ...(isV1 && {
       [`${AGENT}/kubelet.conf.d/90-local-cloud.conf`]:

@@ -1,6 +1,7 @@
 import { mkdir, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import main from './scripts/skip-waits/__main__.py'
+import busyLoop from './scripts/skip-waits/busy_loop.py'
 import connections from './scripts/skip-waits/connections.py'
 import firstRequest from './scripts/skip-waits/first_request.py'
 import sandboxes from './scripts/skip-waits/sandboxes.py'
@@ -10,6 +11,7 @@ import waiting from './scripts/skip-waits/waiting.py'
 
 const MODULES = {
   __main__: main,
+  busy_loop: busyLoop,
   connections,
   first_request: firstRequest,
   sandboxes,

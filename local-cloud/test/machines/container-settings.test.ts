@@ -5,12 +5,14 @@ const first = { controllers: 'pids', mount: 'pids', directory: '/a' }
 const beside = { controllers: '', mount: 'unified', directory: '/b' }
 const second = { controllers: '', mount: '', directory: '/c' }
 const names = (...given: Parameters<typeof containerSettings>) =>
-  Object.keys(containerSettings(...given)).map((path) => path.split('/').at(-2))
+  Object.keys(containerSettings(...given)).map((path) => path.split('/').slice(-2).join('/'))
 
-test('drop-ins are only written when this host needs them', () => {
-  expect(names([second], true)).toEqual([])
-  expect(names([first, beside], true)).toEqual(['kubelet.conf.d'])
-  expect(names([second], false)).toEqual(['config-v3.toml.d'])
+const STATS = 'config-v3.toml.d/80-stats.toml'
+
+test('drop-ins for a host are only written when it needs them', () => {
+  expect(names([second], true)).toEqual([STATS])
+  expect(names([first, beside], true)).toEqual([STATS, 'kubelet.conf.d/90-local-cloud.conf'])
+  expect(names([second], false)).toEqual([STATS, 'config-v3.toml.d/90-local-cloud.toml'])
 })
 
 test('detects whether the host can grant CAP_SYS_RESOURCE', () => {

@@ -142,3 +142,15 @@ print(subprocess.check_output(['nft', 'list', 'tables']), connections.LINEAR_TIM
     expect(lines).toEqual(['Resource temporarily unavailable', 'Connection refused', "b'' True"])
   },
 )
+
+test('RKE2 has a low priority until the API is ready, and then gets its own back', async () => {
+  const { lines } = await runPython(`import busy_loop
+with open('/proc/self/comm', 'w') as name: name.write('rke2')
+def is_api_ready():
+    print(os.nice(0))
+    return True
+busy_loop.is_api_ready = is_api_ready
+busy_loop.let_api_go_first()
+print(os.nice(0))`)
+  expect(lines).toEqual(['15', '0'])
+})

@@ -47,6 +47,11 @@ export const ON_CONTAINERD = reliancesOn('containerd', {
     'startup_delay',
     'restrict_oom_score_adj',
     'BinaryName',
+    {
+      ours: 'stats_collect_period',
+      theirs: ['StatsCollectPeriod string `toml:"stats_collect_period"'],
+      since: { 33: Infinity, 34: Infinity, 35: Infinity, 36: 2 },
+    },
   ],
   path: [
     'io.containerd.metadata.v1.bolt/meta.db',

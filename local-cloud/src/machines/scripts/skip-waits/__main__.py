@@ -17,6 +17,7 @@ import threading
 import time
 from collections.abc import Callable
 
+from busy_loop import let_api_go_first
 from connections import holding_connections, release
 from first_request import accept_rke2, is_containerd_up, listen_as_containerd, serve_containerd
 from server import API_PORT, DATA, ETCD_PORT, MANIFESTS, is_listening
@@ -29,6 +30,12 @@ def serve_api(deadline: float) -> None:
     if wait_until((MANIFESTS / 'kube-apiserver.yaml').exists, deadline):
         wait_until(lambda: is_listening(API_PORT), time.monotonic() + HOLD_SECONDS)
     release(API_PORT)
+
+
+def serve_control_plane(deadline: float) -> None:
+    serve_etcd(deadline)
+    if is_listening(ETCD_PORT):
+        let_api_go_first()
 
 
 def serve_rke2(listener: socket.socket) -> None:
@@ -57,7 +64,7 @@ def main(role: str, on_ready: Callable[[], None]) -> None:
         if not is_containerd_up():
             threads.append(start(serve_rke2, listen_as_containerd()))
         if ETCD_PORT in ports:
-            threads.append(start(serve_etcd, deadline))
+            threads.append(start(serve_control_plane, deadline))
         if API_PORT in ports:
             threads.append(start(serve_api, deadline))
         on_ready()
