@@ -1,11 +1,13 @@
 import { tryEnsurePolicies } from '../actions/provision-nodes/ensure-policies.ts'
 import { provisionNodes } from '../actions/provision-nodes/provision-nodes.ts'
+import { earlyTestPods } from '../actions/verify-ha/checks/test-pods/early-test-pods.ts'
 import { passOnSettings } from '../context/chain.ts'
 import type { ResolvedContext } from '../context/context.ts'
-import { type Phases, runPhases } from '../context/phase.ts'
+import { type Phases, runPhases, runSteps } from '../context/phase.ts'
 import { holdOnFailure } from '../phases/lifetime/hold.ts'
 import { storeRegistries } from '../phases/nodes/install-on.ts'
 import { currentCloud } from '../platform/aws/cloud.ts'
+import { jobFiles } from '../platform/github/job-files.ts'
 import type { Env } from '../platform/github/job-store.ts'
 import type { ActionIo } from '../runtime/define-action.ts'
 import type { Given, Parsed } from '../runtime/inputs.ts'
@@ -48,19 +50,29 @@ export const singlePhase = (
     const { awaitSystem, ending } = lastStep(io, { verifies: false })
     const connect = (context: ResolvedContext) =>
       connectOnRequest(context, io, { given, isStart: Boolean(start) })
+    const wholeChain = start && jobFiles.wholeChain.tryRead(env)
+    const testPods = earlyTestPods(async () => wholeChain?.testPods)
     async function runRows(context: ResolvedContext): Promise<void> {
       await runPhases([(own) => adaptResources(own, unused), ...before], context)
-      await runStart(context, {
+      const ofStep = {
         action: name,
         isNew: Boolean(start?.isNew),
+        isWholeChain: Boolean(wholeChain),
         awaitSystem,
+        startTestPods: testPods.start,
         connect,
         images,
-      })
+      }
+      await runSteps([() => runStart(context, ofStep), { if: 'failure', run: testPods.delete }])
     }
     // Only the post step that runs first still has the lease, so it is the one to say what a failure has left.
     const noteAge = async () => start && io.note({ existedBefore: !start.isLeftOnFailure })
-    const passOn = async (context: ResolvedContext) => passOnSettings(context, env, { step: name, given })
+    const passOn = async (context: ResolvedContext) =>
+      passOnSettings(context, env, {
+        step: name,
+        given,
+        start: isLast && wholeChain ? { testNamespace: testPods.name } : {},
+      })
     return { phases: [noteAge, runRows, ...after, passOn], ...(isLast && ending), onFailure: holdOnFailure }
   },
 })

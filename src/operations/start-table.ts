@@ -28,7 +28,7 @@ import { startCopy } from '../features/saves/start-copy.ts'
 import { finishRemovals } from '../features/scale/remove-nodes.ts'
 import { watchHealthChecks } from '../phases/balancer/health-checks.ts'
 import { confirmProtection } from '../phases/lifetime/ensure-protection.ts'
-import { startOthers } from '../phases/nodes/start-others.ts'
+import { startOthers, tryStartOthers } from '../phases/nodes/start-others.ts'
 import type { CostIo } from './outputs.ts'
 
 // The start of a cluster. `up` runs every row, each of the six actions its own rows, and `scale` and `recover` the rows marked `isCore`.
@@ -58,7 +58,9 @@ export interface Start {
   readonly isNew?: boolean
   /** Waits for kube-system. Undefined with `wait-for: nodes`. */
   readonly awaitSystem?: ((context: ResolvedContext) => Promise<unknown>) | undefined
-  /** Creates the pods of the verification that follows in the same process. */
+  /** Whether all six actions run with the same settings, as in a reusable workflow. A step may then begin the work of later ones. */
+  readonly isWholeChain?: boolean
+  /** Creates the pods of the verification that follows. */
   readonly startTestPods?: (context: Context) => Promise<void>
   /** Whether the verification does the rows `health-checks` and `connect`, so that checks don't wait for the load balancer. */
   readonly endsInVerification?: boolean
@@ -126,12 +128,16 @@ export const START_TABLE: readonly (StartRow | StartGroup)[] = [
   },
   {
     name: 'first-server',
-    description: 'starts the first server. `up` also starts the other nodes as soon as it has created the CA',
+    description:
+      'starts the first server. `up` and the reusable workflows also start the other nodes as soon as it has created the CA',
     after: ['provision'],
     when: ['plain'],
     action: 'bootstrap-first-server',
     isCore: true,
-    phase: ({ action }) => (action ? bootstrapFirstServer : bootstrapBeside(startOthers)),
+    phase: ({ action, isWholeChain }) => {
+      if (!action) return bootstrapBeside(startOthers)
+      return isWholeChain ? bootstrapBeside(tryStartOthers) : bootstrapFirstServer
+    },
   },
   {
     name: 'restore',
@@ -333,10 +339,10 @@ export const START_TABLE: readonly (StartRow | StartGroup)[] = [
   },
   {
     name: 'test-pods',
-    description: 'creates the pods of the checks, in `up` with `cloud: local`',
+    description: 'creates the pods of the checks, in `up` and the reusable workflows, with `cloud: local`',
     after: ['service-pool'],
     when: ['plain'],
-    action: 'verify-ha',
+    action: 'install-cilium',
     phase: ({ isNew, startTestPods }) => (isNew ? startTestPods : undefined),
   },
   {

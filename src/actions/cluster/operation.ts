@@ -18,7 +18,7 @@ import { nodesAre } from '../../runtime/events.ts'
 import type { Parsed } from '../../runtime/inputs.ts'
 import { pluralize } from '../../runtime/pluralize.ts'
 import { finishRestore } from '../../settings/store-settings.ts'
-import { earlyTestPods } from '../verify-ha/checks/test-pods/early-test-pods.ts'
+import { earlyTestPods, planTestPods } from '../verify-ha/checks/test-pods/early-test-pods.ts'
 import type { ReportOutput } from '../verify-ha/publish-report.ts'
 import { outlivesCredentials, verifyOptions } from '../verify-ha/verify-inputs.ts'
 import type { Verification } from '../verify-ha/verify-run.ts'
@@ -49,7 +49,7 @@ export const up: Operation<UpInputs, UpPlan, CostOutput | ReportOutput | 'kubeco
     const connect = (context: ResolvedContext) => openApiAccess(context, io)
     const { awaitSystem, ending } = lastStep(io, { verifies: true })
     const verifiesNow = inputs['wait-for'] !== 'nodes'
-    const testPods = earlyTestPods(verifyOptions(inputs, io))
+    const testPods = earlyTestPods((now) => planTestPods(verifyOptions(inputs, io), now))
     const start = {
       ...plan,
       costIo: io,

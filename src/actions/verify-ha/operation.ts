@@ -95,7 +95,12 @@ async function verifyOwn(
     untilJobDeadline(context, env, verify)
   if (start) {
     updateJobCluster(env, spec.clusterName, { chain: undefined })
-    const verification = { ...inputs, 'wait-for': 'verified', restored: start.isRestored } as const
+    const verification = {
+      ...inputs,
+      'wait-for': 'verified',
+      restored: start.isRestored,
+      testNamespace: start.testNamespace,
+    } as const
     return withExpiryExtended(context, () =>
       runSteps([withDeadline((limited) => verifyRun(limited, verification, io, start)), ...ending]),
     )

@@ -15,7 +15,7 @@ export type Verification = VerifyInputs & {
   /** Whether this run has restored a backup, which the cluster is then compared with. */
   readonly restored?: boolean
   /** Where the start has created the test pods, if it has. */
-  readonly testNamespace?: string
+  readonly testNamespace?: string | undefined
   /** Set if the start has left it to the verification to watch the load balancer's health checks, and then to connect the job. */
   readonly connect?: (context: ResolvedContext) => Promise<unknown>
 }

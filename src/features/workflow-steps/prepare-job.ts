@@ -1,5 +1,6 @@
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
+import { planTestPods } from '../../actions/verify-ha/checks/test-pods/early-test-pods.ts'
 import { BACKSTOP_SECONDS } from '../../decisions/state/expiry.ts'
 import { timeTag } from '../../decisions/state/tags.ts'
 import { isShortSecret } from '../../decisions/values/redact-values.ts'
@@ -36,6 +37,8 @@ export async function prepareJob(
   output('deadline', timeTag(deadline))
   // Only cluster-local has a speed, and its cluster ends with the job.
   jobFiles.call.write(env, { deadline, teardown: speed ? 'always' : teardown })
+  const selection = { checks: call.checks, profile: call.profile, skipChecks: call['skip-checks'] }
+  jobFiles.wholeChain.write(env, { testPods: await planTestPods(selection, clock.now()) })
   // A later job deletes the cluster, so provision-nodes doesn't know that it is meant to be short.
   if (teardown === 'always' && (call.ttl ?? settings.ttl) === undefined)
     output('ttl', durationText(BACKSTOP_SECONDS))

@@ -1,6 +1,7 @@
 import type { ResolvedContext } from '../../context/context.ts'
 import type { ClusterNode } from '../../decisions/state/nodes.ts'
 import { runTogether } from '../../platform/nodes/run-together.ts'
+import { firstLineOf, UserError } from '../../runtime/errors.ts'
 import { installOn, storePolicies } from './install-on.ts'
 import { awaitCaHash, startAgents, startServers } from './start-joining.ts'
 
@@ -28,4 +29,14 @@ export async function startOthers(context: ResolvedContext, first: ClusterNode):
     (own) => (servers.length ? startServers(own, servers, joinTarget) : undefined),
     (own) => (agents.length ? startAgents(own, agents, joinTarget) : undefined),
   ])
+}
+
+/** For bootstrap-first-server. The step that joins a node meets its failure again, so that a workflow names the right step. */
+export async function tryStartOthers(context: ResolvedContext, first: ClusterNode): Promise<void> {
+  try {
+    await startOthers(context, first)
+  } catch (error) {
+    if (context.signal.aborted || !(error instanceof UserError)) throw error
+    context.log.info(`not all nodes could start early, so the next steps try again: ${firstLineOf(error)}`)
+  }
 }

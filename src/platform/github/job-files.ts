@@ -22,6 +22,8 @@ const chain = z.object({
   isLeftOnFailure: z.boolean(),
   /** Whether this job has not run provision-nodes. */
   isContinued: z.boolean().optional(),
+  /** Where install-cilium has created the test pods of verify-ha. */
+  testNamespace: z.string().optional(),
   /** Those of `settings` whose step has not run yet. */
   waiting: z.array(z.string()).optional(),
 })
@@ -135,6 +137,11 @@ export const jobFiles = {
   call: jobFile(
     'call.json',
     z.object({ deadline: z.number(), teardown: z.enum(['never', 'on-failure', 'always']) }),
+  ),
+  /** Exists if all six actions follow, with the settings of the first. `testPods` is missing if verify-ha needs none. */
+  wholeChain: jobFile(
+    'whole-chain.json',
+    z.object({ testPods: z.object({ startsPods: z.boolean(), testsPolicy: z.boolean() }).optional() }),
   ),
   /** The values of `run-env`, for the steps that publish what a cluster says. */
   secrets: jobFile('secrets.json', z.object({ values: z.array(z.string()) })),

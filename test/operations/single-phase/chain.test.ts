@@ -102,6 +102,30 @@ test.each(SIX)(
   },
 )
 
+/** The steps of a reusable workflow, up to this one. */
+const calledUntil = (id) =>
+  `uses ${['check-inputs', ...SIX.slice(0, SIX.indexOf(id) + 1)].join('+')} shop --provision-nodes:agents 1`
+
+test.each([
+  ['in a reusable workflow, and also starts the others', '', ['join-agent', 'join-server']],
+  ['alone in a job of the user, whose later steps may have other settings', 'check-inputs+', []],
+])('bootstrap-first-server starts the first server %s', async (_, without, started) => {
+  const { ok } = await start()
+  const { scripts } = await ok(calledUntil('bootstrap-first-server').replace(without, ''))
+  const joins = scripts.map(({ name }) => name).filter((name) => name.startsWith('join-'))
+  expect([...new Set(joins)].toSorted()).toEqual(started)
+})
+
+test.each(['join-servers', 'join-agents'])(
+  'in a reusable workflow, a node that can’t start early fails %s',
+  async (id) => {
+    const { run, account } = await start()
+    breakStep(account, id)
+    const { outputs } = await run(calledUntil(id))
+    expect(outputs['failure']).toMatch(new RegExp(`^${id}: .*the disk is full`))
+  },
+)
+
 test.each([
   ['', 2],
   ['--teardown never', 2],

@@ -1,5 +1,8 @@
 import { afterEach, expect, test } from '@jest/globals'
-import { earlyTestPods } from '../../../../src/actions/verify-ha/checks/test-pods/early-test-pods.ts'
+import {
+  earlyTestPods,
+  planTestPods,
+} from '../../../../src/actions/verify-ha/checks/test-pods/early-test-pods.ts'
 import { useAccount } from '../../../../src/platform/aws/account.ts'
 import { runTogether } from '../../../../src/platform/nodes/run-together.ts'
 import { fakeCluster } from '../../../simulator/fake-cluster.ts'
@@ -17,7 +20,7 @@ async function startAndDelete({ checks = [], manifests = {}, isLocal = true } = 
     return nodes.map((node) => ({ node, ok: true, answer: {} }))
   }
   const nodes = async () => ({ servers: [{ name: 's1', state: 'running' }], agents: [] })
-  const pods = earlyTestPods({ checks, profile: 'local', skipChecks: [] })
+  const pods = earlyTestPods((now) => planTestPods({ checks, profile: 'local', skipChecks: [] }, now))
   const startAndFail = async (ofPhase) => {
     await pods.start(ofPhase)
     throw new Error('kube-system is broken')

@@ -13,7 +13,20 @@ export interface EarlyTestPods {
   delete(): Promise<void>
 }
 
-export function earlyTestPods(selection: Selection): EarlyTestPods {
+/** Which pods the checks need. */
+export interface TestPodsPlan {
+  readonly startsPods: boolean
+  readonly testsPolicy: boolean
+}
+
+/** @returns undefined if the check `pods` is left out */
+export async function planTestPods(selection: Selection, now: number): Promise<TestPodsPlan | undefined> {
+  const { selected, startsPods } = selectChecks(selection, await loadChecks(), now)
+  const names = selected.map((check) => check.name)
+  return names.includes('pods') ? { startsPods, testsPolicy: names.includes('policies') } : undefined
+}
+
+export function earlyTestPods(plan: (now: number) => Promise<TestPodsPlan | undefined>): EarlyTestPods {
   const name = newNamespaceName()
   let namespace: TestNamespace | undefined
   return {
@@ -21,10 +34,9 @@ export function earlyTestPods(selection: Selection): EarlyTestPods {
     async start(context) {
       // On AWS, the pods start while the load balancer does. The user's manifests may bring rules that the pods must meet.
       if (!currentCloud().isOnThisMachine || Object.keys(context.spec.manifests).length) return
-      const { selected, startsPods } = selectChecks(selection, await loadChecks(), context.clock.now())
-      const names = selected.map((check) => check.name)
-      if (!names.includes('pods')) return
-      const testsPolicy = names.includes('policies')
+      const planned = await plan(context.clock.now())
+      if (!planned) return
+      const { startsPods, testsPolicy } = planned
       namespace = testNamespace({ ...checkContextOf(context), startsPods }, { name, testsPolicy })
       await namespace.create(await context.nodes())
     },
