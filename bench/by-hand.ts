@@ -1,6 +1,7 @@
 import { join } from 'node:path'
 import { DISK_BASE, startFlags } from '../local-cloud/client.ts'
 import { ciliumValues, helmChartConfig } from '../src/decisions/cilium/cilium-values.ts'
+import { failurePolicy } from '../src/decisions/rke2/failure-policy.ts'
 import { commandLine } from '../src/platform/nodes/script.ts'
 import { awaitSystem } from '../src/platform/nodes/system-scripts.ts'
 import { quote } from '../src/runtime/quote.ts'
@@ -25,7 +26,10 @@ export async function prepareByHand(runner: LocalRunner, releases: string, serve
   /** Servers start one after the other, as RKE2's manual says. It ends with the step's own last wait, so that both have the same finishing line. */
   async function install(): Promise<void> {
     const release = `http://mirror.local-cloud.internal/rke2/${encodeURIComponent(runner.versions[0] ?? '')}`
-    const cilium = helmChartConfig(ciliumValues({ ...CILIUM, servers }), 'retry')
+    const cilium = helmChartConfig(
+      ciliumValues({ ...CILIUM, servers }),
+      failurePolicy(runner.versions.slice(0, 1)),
+    )
     for (const at of addresses.keys()) {
       const variables = `RELEASE=${quote(release)} CILIUM=${quote(cilium)} SERVER=${at ? addresses[0] : ''}`
       const { code, output } = JSON.parse(

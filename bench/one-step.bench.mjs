@@ -12,8 +12,8 @@ const BY_HAND = { 'by-hand': { servers: 1, of: 'empty' }, 'by-hand-three': { ser
 /**
  * `--rke2 DIR` with a directory for each release, of which the oldest is used. `--images FILE` is loaded by each step. `--runs N`, default 1.
  * `--only` chooses from `empty` and `filled` (one server and its cache), `three` (servers), `recover` (from the loss of two), `check` (the six
- * actions as pr-status-check.yml runs them), `by-hand` and `by-hand-three`. `--baseline COMMIT` runs that one in turn with this checkout.
- * `--log` prints the steps' logs.
+ * actions as pr-status-check.yml runs them), `check-filled` (the same with a cache), `by-hand` and `by-hand-three`.
+ * `--baseline COMMIT` runs that one in turn with this checkout. `--log` prints the steps' logs.
  */
 export async function measure(args) {
   const { CASES, openBench } = await loadTypeScript('bench/one-step.ts')
@@ -51,7 +51,7 @@ async function runInTurn(bench, chosen, sides, rounds) {
       `${name}, ${side}: ${run.seconds.toFixed(1)} s, ${run.processorSeconds.toFixed(0)} processor s`,
     )
   }
-  if (chosen.includes('filled'))
+  if (chosen.some((name) => name.endsWith('filled')))
     for (const side of sides) record('restore-cache', side, await bench.fillCache(side))
   for (let round = 0; round < rounds; round++)
     for (const name of chosen)

@@ -19,14 +19,18 @@ export const CASES = {
   filled: { config: {}, actions: ['cluster'], keepsCache: true },
   three: { config: THREE_SERVERS, actions: ['cluster'] },
   recover: { config: THREE_SERVERS, actions: ['cluster'], recovers: true },
-  check: { config: { servers: 3 }, actions: SIX },
+  check: { config: { servers: 3 }, actions: ['check-inputs', ...SIX] },
+  'check-filled': { config: { servers: 3 }, actions: ['check-inputs', ...SIX], keepsCache: true },
 }
 type Case = keyof typeof CASES
 
 /** What the manual says to cache. */
 const CACHED = 'rke2-action/preinstalled'
 /** As in cluster-local.yml, which pr-status-check.yml calls. */
-const INPUTS_OF: Record<string, object> = { 'verify-ha': { profile: 'standard' } }
+const INPUTS_OF: Record<string, Record<string, string>> = {
+  'check-inputs': { cloud: 'local', profile: 'standard' },
+  'verify-ha': { 'cluster-name': CLUSTER, profile: 'standard' },
+}
 
 export interface Timing {
   seconds: number
@@ -108,12 +112,13 @@ export async function openBench({ releases, baseline, images, showsLog }: Option
   }
 }
 
-/** Only the first action gets settings. */
+/** Only the action that creates the machines gets settings. */
 async function runSteps(job: Job, actions: string[], inputs: Record<string, string>, showsLog: boolean) {
   const started = performance.now()
   if (showsLog) job.onLine = (line) => console.error(((performance.now() - started) / 1000).toFixed(1), line)
-  for (const [at, action] of actions.entries()) {
-    const step = await job.uses(action, at ? { 'cluster-name': CLUSTER, ...INPUTS_OF[action] } : inputs)
+  const inputsOf: typeof INPUTS_OF = { ...INPUTS_OF, cluster: inputs, 'provision-nodes': inputs }
+  for (const action of actions) {
+    const step = await job.uses(action, inputsOf[action] ?? { 'cluster-name': CLUSTER })
     if (step.exitCode || /is not ready (after|and)/.test(step.log)) throw new Error(step.log)
   }
 }
