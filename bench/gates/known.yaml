@@ -148,7 +148,8 @@ cases:
       on 2 && enter traefik && $IN nft delete table ip gate
   ip-forward-off:
     about: "A network manager turns IP forwarding off on server 2. After rancher/rke2#2557."
-    ends: pass
+    ends: fail
+    names: [gates-server-2]
     break: |
       on 2 && sysctl -w net.ipv4.ip_forward=0
     prove: |
