@@ -113,7 +113,7 @@ test.each([
   const { ok } = await start()
   const { scripts } = await ok(calledUntil('bootstrap-first-server').replace(without, ''))
   const joins = scripts.map(({ name }) => name).filter((name) => name.startsWith('join-'))
-  expect([...new Set(joins)].toSorted()).toEqual(started)
+  expect(new Set(joins)).toEqual(new Set(started))
 })
 
 test.each(['join-servers', 'join-agents'])(
