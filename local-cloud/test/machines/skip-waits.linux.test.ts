@@ -144,13 +144,11 @@ print(subprocess.check_output(['nft', 'list', 'tables']), connections.LINEAR_TIM
 )
 
 test('RKE2 has a low priority until the API is ready, and then gets its own back', async () => {
+  // The test's user namespace may not raise a priority, so the calls are only printed.
   const { lines } = await runPython(`import busy_loop
 with open('/proc/self/comm', 'w') as name: name.write('rke2')
-def is_api_ready():
-    print(os.nice(0))
-    return True
-busy_loop.is_api_ready = is_api_ready
-busy_loop.let_api_go_first()
-print(os.nice(0))`)
-  expect(lines).toEqual(['15', '0'])
+os.setpriority = lambda _, thread, niceness: print(thread == os.getpid(), niceness)
+busy_loop.is_api_ready = lambda: print('ready') or True
+busy_loop.let_api_go_first()`)
+  expect(lines).toEqual(['True 15', 'ready', 'True 0'])
 })
