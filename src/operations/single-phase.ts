@@ -50,14 +50,14 @@ export const singlePhase = (
     const { awaitSystem, ending } = lastStep(io, { verifies: false })
     const connect = (context: ResolvedContext) =>
       connectOnRequest(context, io, { given, isStart: Boolean(start) })
-    const wholeChain = start && jobFiles.wholeChain.tryRead(env)
-    const testPods = earlyTestPods(async () => wholeChain?.testPods)
+    const call = start && jobFiles.call.tryRead(env)
+    const testPods = earlyTestPods(async () => call?.testPods)
     async function runRows(context: ResolvedContext): Promise<void> {
       await runPhases([(own) => adaptResources(own, unused), ...before], context)
       const ofStep = {
         action: name,
         isNew: Boolean(start?.isNew),
-        isWholeChain: Boolean(wholeChain),
+        isWholeChain: Boolean(call),
         awaitSystem,
         startTestPods: testPods.start,
         connect,
@@ -71,7 +71,7 @@ export const singlePhase = (
       passOnSettings(context, env, {
         step: name,
         given,
-        start: isLast && wholeChain ? { testNamespace: testPods.name } : {},
+        start: isLast && call ? { testNamespace: testPods.name } : {},
       })
     return { phases: [noteAge, runRows, ...after, passOn], ...(isLast && ending), onFailure: holdOnFailure }
   },

@@ -35,10 +35,10 @@ export async function prepareJob(
   for (const source of images) source.close()
   const deadline = clock.now() + COMMAND_ENDS_MS
   output('deadline', timeTag(deadline))
-  // Only cluster-local has a speed, and its cluster ends with the job.
-  jobFiles.call.write(env, { deadline, teardown: speed ? 'always' : teardown })
   const selection = { checks: call.checks, profile: call.profile, skipChecks: call['skip-checks'] }
-  jobFiles.wholeChain.write(env, { testPods: await planTestPods(selection, clock.now()) })
+  const testPods = cloud === 'local' ? await planTestPods(selection, clock.now()) : undefined
+  // Only cluster-local has a speed, and its cluster ends with the job.
+  jobFiles.call.write(env, { deadline, teardown: speed ? 'always' : teardown, testPods })
   // A later job deletes the cluster, so provision-nodes doesn't know that it is meant to be short.
   if (teardown === 'always' && (call.ttl ?? settings.ttl) === undefined)
     output('ttl', durationText(BACKSTOP_SECONDS))

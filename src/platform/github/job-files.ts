@@ -22,13 +22,21 @@ const chain = z.object({
   isLeftOnFailure: z.boolean(),
   /** Whether this job has not run provision-nodes. */
   isContinued: z.boolean().optional(),
-  /** Where install-cilium has created the test pods of verify-ha. */
+  /** Where verify-ha creates its test pods, unless install-cilium has already done so. */
   testNamespace: z.string().optional(),
   /** Those of `settings` whose step has not run yet. */
   waiting: z.array(z.string()).optional(),
 })
 /** What the six actions tell the job's next steps, up to verify-ha. */
 export type Chain = z.output<typeof chain>
+
+const call = z.object({
+  /** When the workflow's work must end, in milliseconds since the epoch. */
+  deadline: z.number(),
+  teardown: z.enum(['never', 'on-failure', 'always']),
+  /** The pods that install-cilium creates for verify-ha, if any. */
+  testPods: z.object({ startsPods: z.boolean(), testsPolicy: z.boolean() }).optional(),
+})
 
 const jobCluster = z.object({
   name: z.string(),
@@ -133,16 +141,8 @@ export const jobFiles = {
   owner: (cluster: string) => jobFile(`owner.${cluster}.json`, z.object({ owner: z.string() })),
   /** The paths of a `config` that check-inputs has rewritten. */
   configCopy: jobFile('config-copy.json', z.object({ copy: z.string(), original: z.string() })),
-  /** The call of a reusable workflow: when its work must end, in milliseconds since the epoch, and when it deletes the cluster. */
-  call: jobFile(
-    'call.json',
-    z.object({ deadline: z.number(), teardown: z.enum(['never', 'on-failure', 'always']) }),
-  ),
-  /** Exists if all six actions follow, with the settings of the first. `testPods` is missing if verify-ha needs none. */
-  wholeChain: jobFile(
-    'whole-chain.json',
-    z.object({ testPods: z.object({ startsPods: z.boolean(), testsPolicy: z.boolean() }).optional() }),
-  ),
+  /** Exists in a reusable workflow, which runs all six actions with the settings of the first. */
+  call: jobFile('call.json', call),
   /** The values of `run-env`, for the steps that publish what a cluster says. */
   secrets: jobFile('secrets.json', z.object({ values: z.array(z.string()) })),
   /** The hosts from which AWS has answered. */

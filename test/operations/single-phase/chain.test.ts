@@ -116,6 +116,18 @@ test.each([
   expect(new Set(joins)).toEqual(new Set(started))
 })
 
+test('on the runner, install-cilium creates the test pods that verify-ha then uses and deletes', async () => {
+  // With a wrong clock each step loads its own modules, so it reads the account from its variables.
+  const { ok, world } = await start({ clockSkew: () => 1 })
+  const local = { region: world.region, mirror: {}, sources: {}, endsWithJob: false }
+  const onRunner = `--check-inputs:cloud local --env:RKE2_ACTION_ACCOUNT '${JSON.stringify({ local })}'`
+  const { scripts } = await ok(`${calledUntil('verify-ha')} ${onRunner}`)
+  const sent = scripts.filter(({ name }) => /^check-pods-(start|stop)$/.test(name))
+  expect(sent[0].settings).toMatchObject({ WITHIN: '0' })
+  expect(sent.at(-1).name).toBe('check-pods-stop')
+  expect(new Set(sent.map(({ settings }) => settings['NAMESPACE'])).size).toBe(1)
+})
+
 test.each(['join-servers', 'join-agents'])(
   'in a reusable workflow, a node that can’t start early fails %s',
   async (id) => {
