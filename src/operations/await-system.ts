@@ -10,6 +10,7 @@ import {
   isRequired,
   lacksPodNetwork,
   SYSTEM_SECONDS,
+  sinceDatapath,
 } from '../decisions/failures/components.ts'
 import { type Crash, isNeeded, watchCrashes } from '../decisions/failures/crash-loop.ts'
 import { secondsToProbe } from '../phases/nodes/probe-pace.ts'
@@ -60,8 +61,9 @@ export async function awaitSystemPods(context: Context, scope: 'dns' | 'all'): P
       const script = awaitSystem({ scope, withinSeconds, needsIngress, configured })
       const [outcome] = await runner.run(script, [readyServer])
       const silent = { missing: [`a response from ${readyServer.name}`], crashes: [], components: UNKNOWN }
-      const { missing, crashes, components = UNKNOWN } = outcome?.ok ? outcome.answer : silent
+      const { missing, crashes, components: read = UNKNOWN } = outcome?.ok ? outcome.answer : silent
       if (!missing.length) return { done: [] }
+      const components = sinceDatapath(read, SYSTEM_SECONDS - secondsLeft)
       const known = components.troubles.filter(({ state }) => state !== 'starting')
       troubles = [...crashes, ...known]
       const needed = findCertain(crashes).find((crash) => isNeeded(crash, needsIngress))

@@ -322,17 +322,26 @@ export const START_TABLE: readonly (StartRow | StartGroup)[] = [
   },
   {
     name: 'check-cilium',
-    description: 'asks each node whether Cilium has its datapath and its settings',
+    description: 'asks each node of an older cluster whether Cilium has its datapath and its settings',
     after: ['service-pool'],
     action: 'install-cilium',
     needsPods: true,
-    phase: (start) => (context) => checkCilium(context, Boolean(start.isNew)),
+    phase: ({ isNew }) => (isNew ? undefined : (context) => checkCilium(context, false)),
+  },
+  // On busy cores, Cilium compiles its datapath for longer than the wait for DNS lasts.
+  {
+    name: 'first-datapath',
+    description: 'does the same in a new cluster, where no pod can start until then',
+    after: ['service-pool'],
+    action: 'install-cilium',
+    needsPods: true,
+    phase: ({ isNew }) => (isNew ? (context) => checkCilium(context, true) : undefined),
   },
   {
     name: 'dns',
     description:
       'waits for DNS and the configured charts; with `cloud: local`, for all of `kube-system`. `wait-for: nodes` skips it',
-    after: ['service-pool', 'manifests'],
+    after: ['first-datapath', 'manifests'],
     action: 'install-cilium',
     needsPods: true,
     phase: ({ awaitSystem }) => awaitSystem,

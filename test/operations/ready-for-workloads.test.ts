@@ -14,3 +14,12 @@ test.each(['up', 'plan'])('on AWS, %s refuses a port of this machine', async (co
   expect(exitCode).not.toBe(0)
   expect(scripts).toEqual([])
 })
+
+test('in a new cluster, the time for DNS begins once Cilium has its datapath, however long that compiles', async () => {
+  const { ok, account } = await start()
+  let probes = 0
+  account.amend('cilium-agent', () => ++probes < 10 && { endpoint: 'regenerating' })
+  const names = (await ok(`up shop ${ONE} --profile quick`)).scripts.map(({ name }) => name)
+  expect(names.slice(names.indexOf('await-system'))).not.toContain('cilium-agent')
+  expect(probes).toBeGreaterThanOrEqual(10)
+})

@@ -78,13 +78,13 @@ test('the wait for a configured component is not called a wait for DNS alone', a
   expect(lines.join('\n')).toContain('the cluster’s DNS or a configured component: rke2-traefik')
 })
 
-async function withoutSandbox(seconds: number) {
+async function withoutSandbox(seconds: number, { cause = 'range is full', probes = 3 } = {}) {
   const cluster = await fakeCluster({ servers: 1, agents: 0 })
   await runPhases([provisionNodes, bootstrapFirstServer], cluster.context)
-  const why = 'Failed to create pod sandbox: failed to setup network for sandbox: range is full'
+  const why = `Failed to create pod sandbox: failed to setup network for sandbox: ${cause}`
   const trouble = aTrouble({ state: 'blocked', why, node: 'pr-42-server-1', seconds })
   cluster.amend('await-system', () => ({
-    missing: cluster.ran(/^await-system/).length < 3 ? [trouble.name] : [],
+    missing: cluster.ran(/^await-system/).length < probes ? [trouble.name] : [],
     components: withTroubles(trouble),
   }))
   return awaitSystemPods(cluster.context, 'all')
@@ -100,6 +100,19 @@ test('a pod of kube-system that keeps failing to get a network fails the step', 
 
 test('one that gets it a little later does not', async () => {
   expect(await withoutSandbox(12)).toEqual([])
+})
+
+const CILIUM_TIMEOUT = 'unable to create endpoint: Cilium API client timeout exceeded'
+
+test('nor does one that has timed out for minutes before the wait, while Cilium was compiling', async () => {
+  expect(await withoutSandbox(200, { cause: CILIUM_TIMEOUT })).toEqual([])
+})
+
+test('a pod that goes on timing out fails the step', async () => {
+  await expect(withoutSandbox(200, { cause: CILIUM_TIMEOUT, probes: Infinity })).rejects.toFailWith(
+    'pod-network-missing',
+    CILIUM_TIMEOUT,
+  )
 })
 
 async function withFailingRelease(reason: string) {

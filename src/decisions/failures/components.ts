@@ -143,6 +143,14 @@ export const findNetworkFault = (components: Components): ComponentProblem | und
 export const lacksPodNetwork = ({ state, why }: ComponentProblem): boolean =>
   state === 'blocked' && /setup network for sandbox|network is not ready/.test(why)
 
+/** A pod's network times out until Cilium has compiled its datapath. So that only counts for the last `seconds`, in which it had one. */
+export const sinceDatapath = (components: Components, seconds: number): Components => ({
+  ...components,
+  troubles: components.troubles.map((one) =>
+    lacksPodNetwork(one) && isTimeout(one.why) ? { ...one, seconds: Math.min(one.seconds, seconds) } : one,
+  ),
+})
+
 /** Manifests can't hold a Secret, and a later step may add a node without taints. */
 function waitsForLaterStep({ state, why }: ComponentProblem): boolean {
   if (state === 'blocked') return /secret "[^"]+" not found/.test(why)
