@@ -56,7 +56,8 @@ const IN_SANDBOXES = {
     // With the chart's 15 s it mostly needs a second one.
     args: ['--metric-resolution=30s'],
   },
-  'rke2-snapshot-controller': { controller: request('10m') },
+  // It has only 30 s to start, because its chart hard-codes the liveness probe.
+  'rke2-snapshot-controller': { controller: request('50m') },
 }
 
 export const isDisabled = (servers: Rke2Settings, chart: string): boolean =>
