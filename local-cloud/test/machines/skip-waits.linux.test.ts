@@ -143,12 +143,29 @@ print(subprocess.check_output(['nft', 'list', 'tables']), connections.LINEAR_TIM
   },
 )
 
-test('RKE2 has a low priority until the API is ready, and then gets its own back', async () => {
-  // The test's user namespace may not raise a priority, so the calls are only printed.
-  const { lines } = await runPython(`import busy_loop
+test.each([
+  ['v1', 'cpu', 'cpu', 'cpu.shares', '40'],
+  ['v2', '', 'system.slice', 'cpu.weight', '4'],
+])('with cgroup %s, RKE2 has a low weight until the API is ready', async (_, root, usual, file, weight) => {
+  // Plain files stand in for the cgroups, which the test's user namespace may not change.
+  const { lines } = await runPython(`import busy_loop, pathlib
 with open('/proc/self/comm', 'w') as name: name.write('rke2')
-os.setpriority = lambda _, thread, niceness: print(thread == os.getpid(), niceness)
-busy_loop.is_api_ready = lambda: print('ready') or True
-busy_loop.let_api_go_first()`)
-  expect(lines).toEqual(['True 15', 'ready', 'True 0'])
+groups = busy_loop.CGROUPS = pathlib.Path('/run/groups')
+(groups / '${usual}').mkdir(parents=True)
+light = groups / '${root}' / 'rke2-waits'
+busy_loop.is_spinning = lambda: True
+busy_loop.is_api_ready = lambda: print((light / 'cgroup.procs').read_text(), (light / '${file}').read_text()) or True
+busy_loop.let_api_go_first()
+print((groups / '${usual}/cgroup.procs').read_text())`)
+  expect(lines).toEqual([`1 ${weight}`, '1'])
+})
+
+test('that also happens in a restart, where etcd still runs', async () => {
+  const { lines } = await runPython(`import busy_loop, runpy
+etcd = socket.create_server(('127.0.0.1', 2379))
+busy_loop.let_api_go_first = lambda: print('called')
+main = runpy.run_path(FILE)['main']
+main.__globals__.update(is_containerd_up=lambda: True, serve_api=lambda _: None)
+main('server', lambda: None)`)
+  expect(lines).toEqual(['called'])
 })

@@ -32,12 +32,6 @@ def serve_api(deadline: float) -> None:
     release(API_PORT)
 
 
-def serve_control_plane(deadline: float) -> None:
-    serve_etcd(deadline)
-    if is_listening(ETCD_PORT):
-        let_api_go_first()
-
-
 def serve_rke2(listener: socket.socket) -> None:
     with listener:
         client = accept_rke2(listener)
@@ -64,12 +58,15 @@ def main(role: str, on_ready: Callable[[], None]) -> None:
         if not is_containerd_up():
             threads.append(start(serve_rke2, listen_as_containerd()))
         if ETCD_PORT in ports:
-            threads.append(start(serve_control_plane, deadline))
+            threads.append(start(serve_etcd, deadline))
         if API_PORT in ports:
             threads.append(start(serve_api, deadline))
         on_ready()
+        yielding = [start(let_api_go_first)] if role == 'server' else []
         for thread in threads:
             thread.join()
+    for thread in yielding:
+        thread.join()
 
 
 if __name__ == '__main__':
