@@ -99,6 +99,8 @@ export function stepsOf(act: Act, { first, last, source }: Releases): Record<str
     async 'replace-server'() {
       await loseServers(1)
       await uses('cluster')
+      // After an upgrade, the new server doesn't share the cloud's installation.
+      await uses('exec', { on: 'servers', run: 'test -e /run/skip-waits.log' })
     },
     async 'renew-certificates'() {
       await uses('exec', { on: 'servers', run: SHORTEN_CERTIFICATE })

@@ -10,6 +10,7 @@ import type { MachineSpec } from './hypervisor.ts'
 import { hasResolverInVpc } from './resolver-in-vpc.ts'
 import { runCommand } from './run-command.ts'
 import { isOnSite } from './site.ts'
+import { enableSkipWaits } from './skip-waits.ts'
 import type { Store } from './store.ts'
 
 /** Size of the AMIs' root volume, GiB. Only written data uses memory. */
@@ -73,6 +74,8 @@ export async function createDisk(
   if (spec.imageId === undefined) await linkDirectories(join(disk, 'root'))
   const release = preinstalledOn(spec, store)
   if (release) await linkRelease(release, store.path, disk)
+  // A machine with another release needs it too, such as one that is created after an upgrade.
+  if (store.preinstalled && !isOnSite(spec)) await enableSkipWaits(join(disk, 'etc'))
   await writeIdentity(join(disk, 'etc'), spec, store)
   if (hostResources)
     await writeContainerSettings(disk, hostResources.cgroups, {

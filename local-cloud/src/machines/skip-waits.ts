@@ -20,8 +20,25 @@ const MODULES = {
   waiting,
 }
 
-/** Writes the program that runs beside each start of a preinstalled RKE2. Python runs it by its directory. */
+/** Writes the program that runs beside each start of RKE2. Python runs it by its directory. */
 export async function installSkipWaits(directory: string): Promise<void> {
   await mkdir(directory, { recursive: true })
   for (const [name, text] of Object.entries(MODULES)) await writeFile(join(directory, `${name}.py`), text)
+}
+
+const PROGRAM = '/opt/local-cloud/skip-waits'
+
+/** Makes RKE2's units run that program. @param etc the upper layer of a machine's /etc */
+export async function enableSkipWaits(etc: string): Promise<void> {
+  for (const role of ['server', 'agent']) {
+    const dropIns = join(etc, `systemd/system/rke2-${role}.service.d`)
+    await mkdir(dropIns, { recursive: true })
+    await writeFile(
+      join(dropIns, '80-skip-waits.conf'),
+      `[Service]
+ExecStartPre=-/usr/bin/python3 -IS ${PROGRAM} ${role}
+ExecStopPost=-/usr/bin/pkill -f ${PROGRAM}
+`,
+    )
+  }
 }

@@ -33,12 +33,6 @@ for directory in containerd/io.containerd.{snapshotter.v1.overlayfs/snapshots,co
   link_into "$rke2/agent/$directory" "$directory"/*
 done
 
-for role in server agent; do
-  mkdir -p "$DISK/etc/systemd/system/rke2-$role.service.d"
-  printf '%s\n' '[Service]' "ExecStartPre=-/usr/bin/python3 -IS /opt/local-cloud/skip-waits $role" \
-    'ExecStopPost=-/usr/bin/pkill -f /opt/local-cloud/skip-waits' >"$DISK/etc/systemd/system/rke2-$role.service.d/80-skip-waits.conf"
-done
-
 # What the nodes' install.sh and import-images.sh would have left. RKE2 protects the listed images from the kubelet's cleanup.
 cp images.txt "$rke2/agent/images/rke2-images-imported.txt"
 touch "$own/artifacts/$VERSION/complete"
