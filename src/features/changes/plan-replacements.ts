@@ -50,7 +50,7 @@ export function planReplacement(
   const onlyServer = {
     subject: node.name,
     text: `${node.name} is the only server, so its disk has the only copy of etcd`,
-    remedy: `Take a backup first with ${step('backup')}.`,
+    remedy: `Take a backup first with ${step('backup', { 'backup-to': spec.backupTo ?? 's3://BUCKET/FOLDER' })}.`,
   }
   const isOnlyServer = node.role === 'server' && spec.servers === 1
   const risks = [...(isOnlyServer ? [onlyServer] : []), ...removalRisks(withNew, [node.name])]

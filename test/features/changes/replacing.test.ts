@@ -39,6 +39,13 @@ test('the only server needs confirm, and the stored kubeconfig follows it', asyn
   expect(observe(account).trusted.shop).toBe(server.ca)
 })
 
+test('the backup that is advised before that has a destination outside the server', async () => {
+  const { refused } = await running(ONE)
+  const line = 'up shop --server-instance-type m7i.large'
+  await refused(line, 'confirmation-required', 'backup shop --backup-to s3://BUCKET/FOLDER')
+  await refused(`${line} --backup-to s3://acme`, 'confirmation-required', 'backup shop --backup-to s3://acme')
+})
+
 test.each(['SendCommand join-agent', 'SendCommand drain-node', 'TerminateInstances'])(
   'a run that is killed at %s is finished by the next one, without a spare machine',
   async (call) => {
