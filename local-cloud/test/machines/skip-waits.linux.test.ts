@@ -122,6 +122,14 @@ print(early.recv(9))`
   expect(lines).toEqual(["b''", "b'PODS'"])
 })
 
+test('a node that waits long for its servers logs no error', async () => {
+  const { lines } = await runPython(`import first_request, runpy
+first_request.LONGEST_SECONDS = 0.01
+runpy.run_path(FILE)['main']('agent', lambda: None)
+print('ended')`)
+  expect(lines).toEqual(['ended'])
+})
+
 // Older kernels don't hold connections.
 ;(existsSync('/proc/sys/net/ipv4/tcp_syn_linear_timeouts') ? test : test.skip)(
   'connections to etcd are held until the start ends, and nothing of that stays',

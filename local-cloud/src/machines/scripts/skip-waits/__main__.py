@@ -33,8 +33,12 @@ def serve_api(deadline: float) -> None:
 
 
 def serve_rke2(listener: socket.socket) -> None:
-    with listener:
-        client = accept_rke2(listener)
+    try:
+        with listener:
+            client = accept_rke2(listener)
+    except socket.timeout:
+        # RKE2 is still waiting for a server, and will then start as usual.
+        return
     serve_containerd(client)
 
 
