@@ -68,8 +68,12 @@ def serve_api(deadline: float) -> None:
 
 
 def serve_rke2(listener: socket.socket) -> None:
-    with listener:
-        client = accept_rke2(listener)
+    try:
+        with listener:
+            client = accept_rke2(listener)
+    except socket.timeout:
+        # RKE2 is still waiting for a server, and will then start as usual.
+        return
     serve_containerd(client)
 
 
@@ -132,7 +136,7 @@ from waiting import wait_until
 
 CGROUPS = Path('/sys/fs/cgroup')
 # An upgrade first imports its images. Nothing is held meanwhile, so this can be long.
-LONGEST_SECONDS = 600
+START_SECONDS = 600
 
 
 def find_pids(name: str) -> list[str]:
@@ -168,7 +172,7 @@ def is_spinning() -> bool:
 
 
 def let_api_go_first() -> None:
-    deadline = time.monotonic() + LONGEST_SECONDS
+    deadline = time.monotonic() + START_SECONDS
     if not wait_until(is_spinning, deadline, pause=1):
         return
     light, usual = create_light_group()
