@@ -3,14 +3,17 @@ import { awaitWithinTimeout } from '../../context/retry-until-visible.ts'
 import {
   type CiliumAgent,
   explainNetwork,
+  hasNoAgent,
   keepsFailing,
   lacksNetwork,
   mayBeOffline,
 } from '../../decisions/cilium/cilium-agents.ts'
+import { findCrashingAgent } from '../../decisions/failures/components.ts'
 import { allNodes, type ClusterNode } from '../../decisions/state/nodes.ts'
 import { ciliumAgent, replaceAgents } from '../../platform/nodes/cilium-scripts.ts'
-import { answersOf, indent, upperFirst } from '../../platform/nodes/node-failure.ts'
+import { answersOf, componentFailure, indent, upperFirst } from '../../platform/nodes/node-failure.ts'
 import { redactSecrets } from '../../platform/nodes/redact-secrets.ts'
+import { componentsScript } from '../../platform/nodes/system-scripts.ts'
 import { compact } from '../../runtime/compact.ts'
 import { UserError } from '../../runtime/errors.ts'
 import { groupBy } from '../../runtime/group-by.ts'
@@ -43,7 +46,7 @@ export const runningNodes = async (context: Context): Promise<ClusterNode[]> =>
  * Waits until the Cilium agent of each node has loaded its datapath and gets the node's new pods, which its ready pod doesn't show.
  * @param server if given, it restarts a failed agent once if the cause is unknown or has gone, because an agent only loads its datapath at its start
  * @returns the last answer of each node
- * @throws UserError with the cause, or AggregateError for several: as soon as an agent repeats its error or a node is silent twice, else at the deadline
+ * @throws UserError with the cause, or AggregateError for several: as soon as an agent repeats its error or crash, or a node is silent twice, else at the deadline
  */
 export async function awaitDatapaths(context: Context, server?: ClusterNode): Promise<AskedAgent[]> {
   const answers = new Map<string, AskedAgent>()
@@ -83,6 +86,7 @@ export async function awaitDatapaths(context: Context, server?: ClusterNode): Pr
       const failed = missing.filter((one) => keepsFailing(answers.get(one.node.name), one))
       for (const one of asked) answers.set(one.node.name, one)
       if (failed.length) await replaceOrFail(failed, own)
+      if (server && missing.some(hasNoAgent)) await assertNoCrashLoop(own, server)
       pending = [...missing.map(({ node }) => node), ...silent]
       if (!pending.length) return { done: [...answers.values()].filter((one) => !lacksNetwork(one)) }
       const error = missing.find((one) => one.error)?.error
@@ -93,6 +97,13 @@ export async function awaitDatapaths(context: Context, server?: ClusterNode): Pr
   const offline = all.filter(({ name }) => !names.has(name))
   if (offline.length) context.log.warning(describeSilent(offline))
   return checked
+}
+
+/** An agent's pod is ready before it compiles its datapath, so the rollout may have missed its crashes. */
+async function assertNoCrashLoop({ runner }: Context, server: ClusterNode): Promise<void> {
+  const [outcome] = await runner.run(componentsScript([]), [server])
+  const crashing = outcome?.ok && findCrashingAgent(outcome.answer)
+  if (crashing) throw componentFailure(crashing)
 }
 
 const describeSilent = (nodes: readonly ClusterNode[]) =>

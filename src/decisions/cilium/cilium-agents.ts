@@ -28,6 +28,9 @@ export type CiliumAgent = z.output<typeof agentSchema>
 export const lacksNetwork = ({ endpoint, cni }: CiliumAgent): boolean =>
   Boolean(cni) || (endpoint !== 'ready' && endpoint !== '')
 
+/** Whether an agent has run on the node, but none runs now. */
+export const hasNoAgent = ({ endpoint }: CiliumAgent): boolean => endpoint === 'without an agent'
+
 /** At the edge, agents come and go, so Cilium is rolled out and checked without those that are away. */
 export const mayBeOffline = ({ role }: ClusterNode, { network }: Pick<ClusterSpec, 'network'>): boolean =>
   role === 'agent' && network === 'edge'

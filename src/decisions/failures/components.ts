@@ -139,6 +139,13 @@ export const findNetworkFault = (components: Components): ComponentProblem | und
       !isTimeout(one.why),
   )
 
+/** A Cilium agent that has crashed often enough, for a reason that waiting doesn't cure. */
+export const findCrashingAgent = ({ troubles }: Components): ComponentProblem | undefined =>
+  troubles.find(
+    ({ name, state, runs, why }) =>
+      name === 'cilium' && state === 'crashing' && isCertain({ runs, reason: why }),
+  )
+
 /** Whether the kubelet can't set up the network of its pod, in the words of containerd and of the kubelet. */
 export const lacksPodNetwork = ({ state, why }: ComponentProblem): boolean =>
   state === 'blocked' && /setup network for sandbox|network is not ready/.test(why)

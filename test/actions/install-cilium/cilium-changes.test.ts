@@ -54,6 +54,25 @@ describe('the datapath', () => {
     expect(ran(/^cilium-agent/).length).toBeGreaterThanOrEqual(12)
   })
 
+  test.each([
+    [
+      'keeps crashing after it was ready is red at once',
+      'failed to compile bpf_sock.c',
+      /crashing.*bpf_sock/s,
+    ],
+    ['has only timed out is waited for', 'context deadline exceeded', /^undefined$/],
+  ])('an agent that %s', async (_, why, message) => {
+    const { context, amend, ran } = await running()
+    const crashing = { name: 'cilium', release: 'rke2-cilium', node: 'pr-42-agent-1', state: 'crashing', why }
+    const trouble = { ...crashing, isConfigured: false, isDown: false, runs: 3, age: 40, seconds: 5 }
+    amend(
+      'cilium-agent',
+      (on) => isAgent(on) && ran(/^cilium-agent/).length < 9 && { endpoint: 'without an agent' },
+    )
+    amend('check-components', () => ({ troubles: [trouble] }))
+    expect(String(await checkCilium(context, true).catch((error) => error))).toMatch(message)
+  })
+
   const SILENT = { endpoint: null }
 
   test('a node that doesn’t answer is red', async () => {
