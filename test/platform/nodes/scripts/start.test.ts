@@ -226,6 +226,31 @@ test.each([
   expect(calls().match(/systemctl restart --no-block rke2-server/g)).toHaveLength(1)
 })
 
+const withEtcdData = (script) => ({
+  ...script,
+  body: `mkdir -p /var/lib/rancher/rke2/server/db/etcd/member\n${script.body}`,
+})
+
+test.each([
+  ['a server that has joined etcd', join],
+  ['the first server', first],
+])('%s is not restarted for the address of another server while it starts', (_, before) => {
+  const { run, calls, read } = machine()
+  run(before)
+  const written = read('/etc/rancher/rke2/config.yaml')
+  expect(run(withEtcdData(elsewhere)).answer).toEqual({ started: false })
+  expect(calls()).not.toContain('systemctl restart')
+  expect(read('/etc/rancher/rke2/config.yaml')).toBe(written)
+})
+
+test('a server that has joined etcd but keeps failing gets the address of another server', () => {
+  const { run, read, writeState } = machine()
+  run(join)
+  writeState('restarts', '4\n')
+  expect(run(withEtcdData(elsewhere)).answer).toEqual({ started: true })
+  expect(read('/etc/rancher/rke2/config.yaml')).toContain('server: https://172.31.48.11:9345\n')
+})
+
 test.each(['/etc/default/rke2-server', '/etc/rancher/rke2/config.yaml.d/own.yaml'])(
   'a starting node is restarted once when %s was corrected',
   (file) => {

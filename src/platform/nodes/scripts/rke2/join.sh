@@ -3,6 +3,13 @@
 source lib/start-configured.sh
 : "${UNIT:?}" "${JOIN_ADDRESS:?}"
 
+# A server that has joined etcd needs no address any more, so a new one is no reason to interrupt its start. The address changes when
+# the first server is too busy to answer, or when the load balancer begins to work.
+is_starting_member() {
+  [ -d "$RKE2_DATA/server/db/etcd/member" ] && [ -e "$CONFIG_FILE" ] && is_started "$UNIT" && [ "$(unit_property "$UNIT" NRestarts)" = 0 ]
+}
+if is_starting_member; then JOIN_ADDRESS=$(sed -n 's|^server: https://\(.*\):9345$|\1|p' "$CONFIG_FILE"); fi
+
 started=false
 if ! is_up "$UNIT"; then start_configured "$UNIT"; fi
 answer "{\"started\":$started}"
