@@ -23,6 +23,9 @@ const VALUES = {
 /** Without a request, a pod gets almost no CPU while the nodes of one machine fill its cores. */
 const request = (cpu: string) => ({ resources: { requests: { cpu } } })
 
+/** A controller exits if it can't renew its lease in time, and the usual 10 s are too few on full cores. */
+const LEASE = { duration: '30s', renewDeadline: '20s' }
+
 const IN_SANDBOXES = {
   ...VALUES,
   'rke2-cilium': {
@@ -44,7 +47,13 @@ const IN_SANDBOXES = {
         readOnly: true,
       },
     ],
-    operator: request('25m'),
+    operator: {
+      ...request('25m'),
+      extraArgs: [
+        `--leader-election-lease-duration=${LEASE.duration}`,
+        `--leader-election-renew-deadline=${LEASE.renewDeadline}`,
+      ],
+    },
     hubble: { relay: { ...VALUES['rke2-cilium'].hubble.relay, ...request('10m') } },
   },
   'rke2-traefik': { ...VALUES['rke2-traefik'], ...request('100m') },
@@ -56,8 +65,13 @@ const IN_SANDBOXES = {
     // With the chart's 15 s it mostly needs a second one.
     args: ['--metric-resolution=30s'],
   },
-  // It has only 30 s to start, because its chart hard-codes the liveness probe.
-  'rke2-snapshot-controller': { controller: request('50m') },
+  'rke2-snapshot-controller': {
+    controller: {
+      // It has only 30 s to start, because its chart hard-codes the liveness probe.
+      ...request('50m'),
+      args: { leaderElectionLeaseDuration: LEASE.duration, leaderElectionRenewDeadline: LEASE.renewDeadline },
+    },
+  },
 }
 
 export const isDisabled = (servers: Rke2Settings, chart: string): boolean =>

@@ -77,6 +77,19 @@ export function withTimeouts(config: Rke2Settings, network: NetworkKind): Rke2Se
 }
 
 /**
+ * Adds longer leases for servers that share the cores of one machine. A controller exits if it can't renew its lease in time, and
+ * the API of such servers can be too slow for the usual 10 s. A component with its own arguments for the election keeps them.
+ */
+export function withLongerLeases(config: Rke2Settings): Rke2Settings {
+  const lease = Object.entries(PATIENT_LEASE).map(([name, value]) => `${name}=${value}`)
+  const usual = [CONTROLLERS, SCHEDULER, CLOUD_CONTROLLER].filter(
+    (setting) => !textsOf(config[setting]).some((argument) => nameOf(argument).startsWith('leader-elect')),
+  )
+  // With a plus sign, a file in config.yaml.d may still replace the whole list.
+  return { ...config, ...Object.fromEntries(usual.map((setting) => [`${setting}+`, lease])) }
+}
+
+/**
  * Why the timeouts of a cluster can't work together, one line a reason. With `lan`, only faults that keep a program from starting count.
  * @param config the servers' configuration, without the timeouts for the network
  */

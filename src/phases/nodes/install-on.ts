@@ -3,10 +3,12 @@ import type { Context, ResolvedContext } from '../../context/context.ts'
 import { ensureAgentToken } from '../../context/ensure-agent-token.ts'
 import { ownerTags } from '../../context/ownership.ts'
 import { configText, serverConfig } from '../../decisions/node-config/rke2-config.ts'
+import { withLongerLeases } from '../../decisions/rke2/network-timeouts.ts'
 import { secretsIn } from '../../decisions/rke2/registries.ts'
 import { names } from '../../decisions/state/names.ts'
 import type { ClusterNode, Role } from '../../decisions/state/nodes.ts'
 import { artifactsUrl } from '../../decisions/values/version.ts'
+import { currentCloud } from '../../platform/aws/cloud.ts'
 import { ensureSecret, readSecret, replaceSecret } from '../../platform/aws/parameters.ts'
 import { answersOf } from '../../platform/nodes/node-failure.ts'
 import { fetchRke2, installRke2, writePolicies } from '../../platform/nodes/scripts.ts'
@@ -102,5 +104,7 @@ export async function certificateNames(context: Context): Promise<(string | unde
 
 /** `config.yaml` for servers, whose certificates name the load balancer and every server. */
 export async function serverConfigText(context: Context, rke2Version: string): Promise<string> {
-  return configText(serverConfig({ ...context.spec, rke2Version }, ...(await certificateNames(context))))
+  const config = serverConfig({ ...context.spec, rke2Version }, ...(await certificateNames(context)))
+  const sharesCores = currentCloud().isOnThisMachine && context.spec.servers > 1
+  return configText(sharesCores ? withLongerLeases(config) : config)
 }
