@@ -23,9 +23,8 @@ const EXPECTATIONS: Readonly<Record<string, Expectation>> = {
     guides: '15 s',
   },
   'leases taken over after': {
-    expected: 'up to 17 s, and the write gap',
-    source:
-      'Kubernetes leases expire after 15 s, and candidates retry every 2 s; cloud: local and other networks than lan double both',
+    expected: 'up to 17 s, and the write gap; with cloud: local or network: wan, up to 34 s and that gap',
+    source: 'Kubernetes leases expire after 15 s, and candidates retry every 2 s; those settings double both',
   },
   'target removed after': {
     expected: '20 to 30 s, with health-check: classic up to 90 s',
