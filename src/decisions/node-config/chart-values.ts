@@ -1,4 +1,5 @@
 import { ingressControllers } from '../rke2/ingress-controllers.ts'
+import { PATIENT_LEASE } from '../rke2/network-timeouts.ts'
 import type { Rke2Settings } from '../rke2/rke2-settings.ts'
 
 /** A readiness probe that runs every second, and tolerates failures about as long as the chart's own probe does (rancher/rke2-charts, values.yaml). */
@@ -24,7 +25,10 @@ const VALUES = {
 const request = (cpu: string) => ({ resources: { requests: { cpu } } })
 
 /** A controller exits if it can't renew its lease in time, and the usual 10 s are too few on full cores. */
-const LEASE = { duration: '30s', renewDeadline: '20s' }
+const LEASE = {
+  duration: PATIENT_LEASE['leader-elect-lease-duration'],
+  renewDeadline: PATIENT_LEASE['leader-elect-renew-deadline'],
+}
 
 const IN_SANDBOXES = {
   ...VALUES,

@@ -31,7 +31,7 @@ const USUAL: Arguments = {
 
 // Twice the time for a new etcd leader, as a lost packet delays several heartbeats. RKE2's heartbeat of 500 ms is right for round trips of
 // up to 500 ms (etcd, "Tuning"). Controllers keep their leases during etcd's election.
-const PATIENT_LEASE = {
+export const PATIENT_LEASE = {
   'leader-elect-lease-duration': '30s',
   'leader-elect-renew-deadline': '20s',
   'leader-elect-retry-period': '4s',
