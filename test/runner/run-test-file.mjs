@@ -6,7 +6,7 @@ import { saveEnv } from '../save-env.mjs'
 import { load, resolve } from './load-modules.mjs'
 
 // Jest gives each test file a sandbox with its own copy of every module, and loading the AWS SDK and `src` hundreds of
-// times takes longer than the tests: see bench/README.md. So a file runs in the worker itself, where they stay loaded.
+// times takes longer than the tests. So a file runs in the worker itself, where they stay loaded.
 
 const require = createRequire(import.meta.url)
 const runWithCircus = require('jest-circus/runner').default
